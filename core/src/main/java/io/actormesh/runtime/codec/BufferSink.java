@@ -2,18 +2,19 @@ package io.actormesh.runtime.codec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** An output stream into a Netty buffer with a size limit. */
+/** An output stream into one Netty buffer after the other, each with a size limit. */
 final class BufferSink extends OutputStream {
-  private final ByteBufAllocator allocator;
-  private final int maxBytes;
+  private ByteBufAllocator allocator = UnpooledByteBufAllocator.DEFAULT;
+  private int maxBytes;
   private @Nullable ByteBuf buffer;
 
-  BufferSink(ByteBufAllocator allocator, int maxBytes) {
-    this.allocator = allocator;
-    this.maxBytes = maxBytes;
+  void begin(ByteBufAllocator from, int atMost) {
+    allocator = from;
+    maxBytes = atMost;
   }
 
   @Override

@@ -35,6 +35,6 @@ final class CborCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new CborOperationCodec<>(operation, FACTORY);
+    return new CborOperationCodec<>(operation);
   }
 }

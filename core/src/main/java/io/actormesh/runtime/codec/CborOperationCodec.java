@@ -2,9 +2,6 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.netty.buffer.ByteBuf;
@@ -22,16 +19,14 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
       "an operation that is one-way, or replies a stream, has no such reply";
 
   private final Operation<C> operation;
-  private final CBORFactory factory;
   private final JacksonRecord message;
   private final JacksonValue reply;
   private final ElementCodec replyElements;
   private final ElementCodec argumentElements;
 
-  CborOperationCodec(Operation<C> operation, CBORFactory factory) {
+  CborOperationCodec(Operation<C> operation) {
     JacksonValues values = new JacksonValues(JacksonFormat.WIRE);
     this.operation = operation;
-    this.factory = factory;
     this.message = values.record(operation.message());
     this.reply = operation.reply().map(values::of).orElseGet(() -> new Refused(NO_REPLY));
     this.replyElements = elements(values, operation.replyElement(), "the reply is no stream");
@@ -80,44 +75,24 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
     return message.settled(fields);
   }
 
-  private ByteBuf encode(
+  private static ByteBuf encode(
       JacksonValue type, Object value, ByteBufAllocator allocator, int maxBytes) {
-    BufferSink sink = new BufferSink(allocator, maxBytes);
     try {
-      try (CBORGenerator out = factory.createGenerator(sink)) {
-        out.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
-        type.writeWhole(out, value);
-      }
-      return sink.take();
+      return CborThreadBuffers.write(type, value, allocator, maxBytes);
     } catch (IOException | RuntimeException thrown) {
       throw FieldProblem.whileWriting(thrown).toCodecException();
-    } finally {
-      sink.discard();
     }
   }
 
-  private interface Root<T> {
-    T read(JsonParser in) throws IOException;
+  private static <T> T decode(ByteBuf payload, CborThreadBuffers.Reader<T> reader) {
+    try {
+      return CborThreadBuffers.read(payload, reader);
+    } catch (IOException | RuntimeException thrown) {
+      throw FieldProblem.whileReading(thrown).toCodecException();
+    }
   }
 
-  private <T> T decode(ByteBuf payload, Root<T> root) {
-    return PayloadBytes.read(
-        payload,
-        (bytes, offset, length) -> {
-          try (CBORParser in = factory.createParser(bytes, offset, length)) {
-            in.nextToken();
-            T value = root.read(in);
-            if (in.nextToken() != null) {
-              throw FieldProblem.unreadable("more bytes than its value needs");
-            }
-            return value;
-          } catch (IOException | RuntimeException thrown) {
-            throw FieldProblem.whileReading(thrown).toCodecException();
-          }
-        });
-  }
-
-  private final class Elements implements ElementCodec {
+  private static final class Elements implements ElementCodec {
     private final JacksonValue type;
 
     Elements(JacksonValue type) {
@@ -126,12 +101,12 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
 
     @Override
     public ByteBuf encode(Object element, ByteBufAllocator allocator, int maxBytes) {
-      return CborOperationCodec.this.encode(type, element, allocator, maxBytes);
+      return CborOperationCodec.encode(type, element, allocator, maxBytes);
     }
 
     @Override
     public Object decode(ByteBuf bytes) {
-      return CborOperationCodec.this.decode(bytes, type::read);
+      return CborOperationCodec.decode(bytes, type::read);
     }
   }
 

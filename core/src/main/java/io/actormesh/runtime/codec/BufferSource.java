@@ -1,0 +1,42 @@
+package io.actormesh.runtime.codec;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.InputStream;
+
+/** An input stream from one Netty buffer after the other, whose reader index it leaves alone. */
+final class BufferSource extends InputStream {
+  private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
+  private int next;
+
+  void begin(ByteBuf from) {
+    buffer = from;
+    next = from.readerIndex();
+  }
+
+  /** Lets go of the buffer. */
+  void end() {
+    begin(Unpooled.EMPTY_BUFFER);
+  }
+
+  @Override
+  public int available() {
+    return buffer.writerIndex() - next;
+  }
+
+  @Override
+  public int read() {
+    return available() == 0 ? -1 : buffer.getByte(next++) & 0xff;
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) {
+    int count = Math.min(length, available());
+    if (count == 0) {
+      return length == 0 ? 0 : -1;
+    }
+    buffer.getBytes(next, into, offset, count);
+    next += count;
+    return count;
+  }
+}

@@ -1,0 +1,132 @@
+package io.actormesh.runtime.codec;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The generator and the parser of a thread, which take one message after the other: to make them
+ * anew allocates more than all else that a small call needs. One that has failed is in an unknown
+ * state, and replaced.
+ */
+final class CborThreadBuffers {
+
+  /** What Jackson reads at once; more takes a slower way there. */
+  private static final int LARGEST_READ = 8000;
+
+  /**
+   * What a parser reads before it is replaced. It remembers all names, which may be the keys of
+   * maps, and takes very many of them for an attack.
+   */
+  private static final int MOST_BYTES = LARGEST_READ;
+
+  private static final CBORFactory FACTORY = CborCodec.FACTORY;
+  private static final ThreadLocal<CborThreadBuffers> OF_THREAD =
+      ThreadLocal.withInitial(CborThreadBuffers::new);
+
+  private final BufferSink sink = new BufferSink();
+  private final BufferSource source = new BufferSource();
+  private @Nullable CBORGenerator generator;
+  private @Nullable CBORParser parser;
+  private int bytesRead;
+  private boolean inUse;
+
+  private CborThreadBuffers() {}
+
+  /** What is done with the parser; it stands before the value. */
+  interface Reader<T> {
+    T read(JsonParser in) throws IOException;
+  }
+
+  static <T> T read(ByteBuf payload, Reader<T> reader) throws IOException {
+    return payload.readableBytes() > LARGEST_READ
+        ? readLarge(payload, reader)
+        : free().reading(payload, reader);
+  }
+
+  static ByteBuf write(JacksonValue type, Object value, ByteBufAllocator allocator, int maxBytes)
+      throws IOException {
+    return free().writing(type, value, allocator, maxBytes);
+  }
+
+  /** The thread's own, or another if a record's constructor or accessor uses a codec in turn. */
+  private static CborThreadBuffers free() {
+    CborThreadBuffers own = OF_THREAD.get();
+    return own.inUse ? new CborThreadBuffers() : own;
+  }
+
+  private ByteBuf writing(JacksonValue type, Object value, ByteBufAllocator allocator, int maxBytes)
+      throws IOException {
+    inUse = true;
+    CBORGenerator kept = generator;
+    generator = null;
+    try {
+      sink.begin(allocator, maxBytes);
+      CBORGenerator out = kept == null ? FACTORY.createGenerator(sink) : kept;
+      type.writeWhole(out, value);
+      out.flush();
+      generator = out;
+      return sink.take();
+    } finally {
+      sink.discard();
+      inUse = false;
+    }
+  }
+
+  private <T> T reading(ByteBuf payload, Reader<T> reader) throws IOException {
+    inUse = true;
+    CBORParser kept = parser;
+    parser = null;
+    try {
+      source.begin(payload);
+      CBORParser in = kept == null ? FACTORY.createParser(source) : kept;
+      in.nextToken();
+      T value = reader.read(in);
+      if (source.available() > 0 || in.releaseBuffered(OutputStream.nullOutputStream()) > 0) {
+        throw moreThanItsValue();
+      }
+      keep(in, payload.readableBytes());
+      return value;
+    } finally {
+      source.end();
+      inUse = false;
+    }
+  }
+
+  private void keep(CBORParser in, int bytes) throws IOException {
+    bytesRead += bytes;
+    if (bytesRead < MOST_BYTES) {
+      parser = in;
+    } else {
+      bytesRead = 0;
+      in.close();
+    }
+  }
+
+  private static <T> T readLarge(ByteBuf payload, Reader<T> reader) {
+    return PayloadBytes.read(
+        payload,
+        (bytes, offset, length) -> {
+          try (CBORParser in = FACTORY.createParser(bytes, offset, length)) {
+            in.nextToken();
+            T value = reader.read(in);
+            if (in.nextToken() != null) {
+              throw moreThanItsValue();
+            }
+            return value;
+          } catch (IOException malformed) {
+            throw FieldProblem.whileReading(malformed);
+          }
+        });
+  }
+
+  private static FieldProblem moreThanItsValue() {
+    return FieldProblem.unreadable("more bytes than its value needs");
+  }
+}

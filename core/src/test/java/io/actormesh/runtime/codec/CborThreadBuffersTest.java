@@ -1,0 +1,138 @@
+package io.actormesh.runtime.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** A thread's generator and parser serve one message after the other, whatever the last one was. */
+class CborThreadBuffersTest {
+
+  private static final ByteBufAllocator BUFFERS = UnpooledByteBufAllocator.DEFAULT;
+
+  /** A text in an array: one more token than a text alone. */
+  private static final JacksonValue TEXT = new TextInArray();
+
+  private static final JacksonValue NUMBERS = new NumberedNames();
+
+  @Test
+  void messagesOfAllSizesFollowOneAnother() throws Exception {
+    Random random = new Random(7);
+    for (int i = 0; i < 2_000; i++) {
+      String text = "a".repeat(random.nextInt(i % 50 == 0 ? 20_000 : 60)) + i;
+      ByteBuf written = CborThreadBuffers.write(TEXT, text, BUFFERS, 1_000_000);
+      assertThat(CborThreadBuffers.<Object>read(written, TEXT::read)).isEqualTo(text);
+      assertThat(written.release()).isTrue();
+    }
+  }
+
+  /** Jackson refuses a parser's next name when it suspects an attack on its table of names. */
+  @Test
+  void mapsMayHaveEverNewKeys() throws Exception {
+    long number = 0;
+    for (int message = 0; message < 1_000; message++) {
+      Map<String, Integer> accounts = new HashMap<>();
+      for (int i = 0; i < 200; i++) {
+        accounts.put(String.format(Locale.ROOT, "DE89%018d", number++), i);
+      }
+      ByteBuf written = CborThreadBuffers.write(NUMBERS, accounts, BUFFERS, 100_000);
+      assertThat(CborThreadBuffers.<Object>read(written, NUMBERS::read)).isEqualTo(accounts);
+      assertThat(written.release()).isTrue();
+    }
+  }
+
+  @Test
+  void whatFailsLeavesNothingForTheNext() throws Exception {
+    ByteBuf good = CborThreadBuffers.write(TEXT, "good", BUFFERS, 100);
+    for (int length = 0; length < good.readableBytes(); length++) {
+      ByteBuf cut = good.slice(0, length);
+      assertThatThrownBy(() -> CborThreadBuffers.read(cut, TEXT::read))
+          .isInstanceOfAny(IOException.class, FieldProblem.class);
+      assertThatThrownBy(() -> CborThreadBuffers.write(TEXT, "too long", BUFFERS, 5))
+          .hasMessage("larger than the limit of 5 bytes");
+      assertThat(CborThreadBuffers.<Object>read(good, TEXT::read)).isEqualTo("good");
+    }
+    assertThat(good.release()).isTrue();
+  }
+
+  @Test
+  void bytesAfterTheValueAreRefusedAndNotReadWithTheNext() throws Exception {
+    ByteBuf good = CborThreadBuffers.write(TEXT, "good", BUFFERS, 100);
+    ByteBuf twice = Unpooled.copiedBuffer(good, good);
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> CborThreadBuffers.read(twice, TEXT::read))
+          .hasMessage("more bytes than its value needs");
+      assertThat(CborThreadBuffers.<Object>read(good, TEXT::read)).isEqualTo("good");
+    }
+    assertThat(good.release() && twice.release()).isTrue();
+  }
+
+  @Test
+  void aValueMayBeReadAndWrittenWithinAnother() throws Exception {
+    ByteBuf outer = CborThreadBuffers.write(TEXT, "outer", BUFFERS, 100);
+    String read =
+        CborThreadBuffers.read(
+            outer,
+            in -> {
+              ByteBuf inner = CborThreadBuffers.write(TEXT, "inner", BUFFERS, 100);
+              Object within = CborThreadBuffers.<Object>read(inner, TEXT::read);
+              assertThat(inner.release()).isTrue();
+              return within + " in " + TEXT.read(in);
+            });
+    assertThat(read).isEqualTo("inner in outer");
+    assertThat(outer.release()).isTrue();
+  }
+
+  private static final class NumberedNames extends JacksonValue {
+
+    @Override
+    void write(JsonGenerator out, Object value) throws IOException {
+      out.writeStartObject();
+      for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+        out.writeNumberField((String) entry.getKey(), (Integer) entry.getValue());
+      }
+      out.writeEndObject();
+    }
+
+    @Override
+    Object read(JsonParser in) throws IOException {
+      Map<String, Integer> read = new HashMap<>();
+      for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+        read.put(name, in.nextIntValue(-1));
+      }
+      return read;
+    }
+  }
+
+  private static final class TextInArray extends JacksonValue {
+
+    @Override
+    void write(JsonGenerator out, Object value) throws IOException {
+      out.writeStartArray();
+      out.writeString((String) value);
+      out.writeEndArray();
+    }
+
+    @Override
+    Object read(JsonParser in) throws IOException {
+      expect(in, JsonToken.START_ARRAY, "an array");
+      String text = in.nextTextValue();
+      if (text == null || in.nextToken() != JsonToken.END_ARRAY) {
+        throw FieldProblem.unreadable("no text in an array");
+      }
+      return text;
+    }
+  }
+}
