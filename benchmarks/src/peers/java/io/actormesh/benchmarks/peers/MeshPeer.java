@@ -13,8 +13,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 
-/** Nodes of the mesh, with everything that is on by default. */
-record MeshPeer(ServiceContract<Echo.Command> contract) implements Peer.Transport {
+/**
+ * Nodes of the mesh, with everything that is on by default.
+ *
+ * @param inline whether the caller takes replies on its event loop, as the other contenders do
+ */
+record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline) implements Peer.Transport {
 
   @Override
   public int serve(int first) {
@@ -31,7 +35,8 @@ record MeshPeer(ServiceContract<Echo.Command> contract) implements Peer.Transpor
                     .filter(endpoint -> endpoint.selectable())
                     .count()
                 == ports.size());
-    ServiceClient<Echo.Command> client = node.client(contract);
+    ServiceClient<Echo.Command> client =
+        inline ? node.client(contract).inline() : node.client(contract);
     return number -> client.ask(replyTo -> new Echo.Say(Echo.TEXT, number, replyTo));
   }
 

@@ -8,6 +8,7 @@ import java.util.function.IntFunction;
 
 /** The ways to call that are compared: the shipped defaults of each, or what its makers advise. */
 enum Peer {
+  MESH_INLINE,
   MESH_EVENT_LOOP,
   MESH_DISPATCHER,
   VERTX,
@@ -17,8 +18,9 @@ enum Peer {
 
   Transport transport() {
     return switch (this) {
-      case MESH_EVENT_LOOP -> new MeshPeer(Echo.LOOP);
-      case MESH_DISPATCHER -> new MeshPeer(Echo.POOL);
+      case MESH_INLINE -> new MeshPeer(Echo.LOOP, true);
+      case MESH_EVENT_LOOP -> new MeshPeer(Echo.LOOP, false);
+      case MESH_DISPATCHER -> new MeshPeer(Echo.POOL, false);
       case VERTX -> new VertxPeer();
       case GRPC -> new GrpcPeer();
       case ARMERIA -> new ArmeriaPeer();

@@ -19,8 +19,8 @@ public final class AmbientContext {
     return CURRENT.get();
   }
 
-  /** Enters a call; hand the returned value to {@link #leave} in a finally block. */
-  public static @Nullable CallContext enter(CallContext context) {
+  /** Enters a call, or none; hand the returned value to {@link #leave} in a finally block. */
+  public static @Nullable CallContext enter(@Nullable CallContext context) {
     CallContext before = CURRENT.get();
     CURRENT.set(context);
     return before;
@@ -28,10 +28,7 @@ public final class AmbientContext {
 
   /** Restores what was current before {@link #enter}. */
   public static void leave(@Nullable CallContext before) {
-    if (before == null) {
-      CURRENT.remove();
-    } else {
-      CURRENT.set(before);
-    }
+    // Also null: to remove the entry and make it anew would cost each call a weak reference.
+    CURRENT.set(before);
   }
 }

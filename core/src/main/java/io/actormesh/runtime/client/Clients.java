@@ -86,7 +86,7 @@ public final class Clients implements AutoCloseable {
       targets.put(operation, target(contract, operation, codec));
     }
     CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment);
-    return new RoutedClient<>(factory, path, completions, CallTermsSource.DEFAULT);
+    return new RoutedClient<>(factory, path, completions, CallTermsSource.DEFAULT, false);
   }
 
   /**

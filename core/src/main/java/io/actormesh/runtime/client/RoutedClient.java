@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
@@ -24,13 +26,19 @@ final class RoutedClient<C> implements ServiceClient<C> {
   private final CallPath path;
   private final Completions completions;
   private final CallTermsSource terms;
+  private final boolean inline;
 
   RoutedClient(
-      CallFactory<C> calls, CallPath path, Completions completions, CallTermsSource terms) {
+      CallFactory<C> calls,
+      CallPath path,
+      Completions completions,
+      CallTermsSource terms,
+      boolean inline) {
     this.calls = calls;
     this.path = path;
     this.completions = completions;
     this.terms = terms;
+    this.inline = inline;
   }
 
   @Override
@@ -125,6 +133,11 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   @Override
+  public ServiceClient<C> inline() {
+    return new RoutedClient<>(calls, path, completions, terms, true);
+  }
+
+  @Override
   public ServiceContract<C> contract() {
     return calls.contract();
   }
@@ -139,7 +152,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   private RoutedClient<C> with(CallTermsSource changed) {
-    return new RoutedClient<>(calls, path, completions, changed);
+    return new RoutedClient<>(calls, path, completions, changed, inline);
   }
 
   private MeshFuture<Object> start(
@@ -151,7 +164,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
           if (report != null) {
             call.report(report);
           }
-          complete(call, future, outcome, options.inline(), asStatus);
+          complete(call, future, outcome, inline || options.inline(), asStatus);
         };
     Call<C> call = calls.call(path, operation, message, terms, options, end);
     future.onCancel(() -> cancel(call));
@@ -160,9 +173,15 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   private void complete(
-      Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean inline, boolean asStatus) {
-    if (inline) {
-      completeNow(call, future, outcome, asStatus);
+      Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean here, boolean asStatus) {
+    if (here) {
+      // An instance of this node replies within its call, which calls of a callback are no part of.
+      CallContext served = AmbientContext.enter(null);
+      try {
+        completeNow(call, future, outcome, asStatus);
+      } finally {
+        AmbientContext.leave(served);
+      }
     } else {
       completions.add(() -> completeNow(call, future, outcome, asStatus));
     }

@@ -102,6 +102,15 @@ public interface ServiceClient<C> {
    */
   ServiceClient<C> detached(Duration deadline);
 
+  /**
+   * The same client whose futures complete on the thread that learns of the reply, which saves a
+   * thread hand-off. That is mostly an event loop: what depends on these futures must neither block
+   * nor compute for long, or all other calls of the node wait.
+   */
+  default ServiceClient<C> inline() {
+    return this;
+  }
+
   /** The contract of the service called. */
   ServiceContract<C> contract();
 }

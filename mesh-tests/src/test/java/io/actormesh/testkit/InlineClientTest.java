@@ -1,0 +1,76 @@
+package io.actormesh.testkit;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.testkit.Greeter.Command;
+import io.actormesh.testkit.Greeter.Greet;
+import io.actormesh.testkit.Greeter.Greeting;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+
+/** Where the futures of a client complete. Node 0 has the service. */
+@MeshTest(nodes = 2, config = "actormesh.services.greeter.deadline = 20 s")
+class InlineClientTest {
+
+  /** A reply that came before its callback was added would run that on the test's thread. */
+  private static final Semaphore MAY_REPLY = new Semaphore(0);
+
+  private record Callback(String thread, boolean withinCall) {}
+
+  @EachNode
+  static void node(MeshNodeBuilder node, int place) {
+    if (place == 0) {
+      node.host(Greeter.CONTRACT, InlineClientTest::greeter);
+    }
+  }
+
+  @Test
+  void anInlineClientAndThoseMadeOfItCompleteOnTheEventLoop(MeshCluster mesh) throws Exception {
+    ServiceClient<Command> client = mesh.node(1).client(Greeter.CONTRACT);
+    ServiceClient<Command> inline = client.inline().withDeadline(Duration.ofSeconds(20));
+    assertThat(callback(mesh, inline).thread()).contains("-link-");
+    assertThat(callback(mesh, client).thread()).contains("-callback-");
+  }
+
+  @Test
+  void aCallbackOnTheThreadOfALocalInstanceInheritsNothingOfItsCall(MeshCluster mesh)
+      throws Exception {
+    Callback callback = callback(mesh, mesh.node(0).client(Greeter.CONTRACT).inline());
+    assertThat(callback.thread()).contains("service");
+    assertThat(callback.withinCall()).isFalse();
+  }
+
+  private static Callback callback(MeshCluster mesh, ServiceClient<Command> client)
+      throws Exception {
+    mesh.awaitVisible("greeter", 1);
+    CompletableFuture<Callback> seen =
+        client
+            .<Greeting>ask(replyTo -> new Greet("Ann", replyTo))
+            .thenApply(
+                greeting ->
+                    new Callback(
+                        Thread.currentThread().getName(), AmbientContext.current() != null));
+    MAY_REPLY.release();
+    return seen.get(30, SECONDS);
+  }
+
+  private static Behavior<Command> greeter() {
+    return Behaviors.receive(Command.class)
+        .onMessage(
+            Greet.class,
+            greet -> {
+              MAY_REPLY.acquire();
+              greet.replyTo().tell(new Greeting(greet.name()));
+              return Behaviors.same();
+            })
+        .build();
+  }
+}
