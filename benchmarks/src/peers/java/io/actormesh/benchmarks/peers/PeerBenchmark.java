@@ -22,10 +22,10 @@ public final class PeerBenchmark {
 
   private static final int[] OUTSTANDING = {64, 512, 1};
 
-  /** Warm is a contender whose next run is not this much cheaper than the best so far. */
-  private static final double GAIN = 0.03;
+  /** A contender is warm when its compilers work for less than this part of a run. */
+  private static final double COMPILING = 0.1;
 
-  private static final int MOST_WARM_UPS = 20;
+  private static final int MOST_WARM_UPS = 60;
 
   private record Row(
       double cpuMicros, double allocated, double p50, double p99, double perSecond, long failed) {}
@@ -41,35 +41,37 @@ public final class PeerBenchmark {
 
     Row run(int outstanding, double seconds) throws IOException {
       List<Long> pids = all.stream().map(PeerProcess::pid).toList();
-      double allocated = allocated();
+      double allocated = sum("allocated");
       double cpu = CpuMeter.seconds(pids);
       String[] result = caller.ask("run " + outstanding + " " + seconds).split(" ", -1);
       double calls = Double.parseDouble(result[0]);
       return new Row(
           (CpuMeter.seconds(pids) - cpu) * 1e6 / calls,
-          (allocated() - allocated) / calls,
+          (sum("allocated") - allocated) / calls,
           Double.parseDouble(result[2]),
           Double.parseDouble(result[3]),
           Double.parseDouble(result[4]),
           Long.parseLong(result[1]));
     }
 
-    private double allocated() throws IOException {
-      double bytes = 0;
+    private double sum(String figure) throws IOException {
+      double sum = 0;
       for (PeerProcess process : all) {
-        bytes += Double.parseDouble(process.ask("allocated"));
+        sum += Double.parseDouble(process.ask(figure));
       }
-      return bytes;
+      return sum;
     }
 
-    /** Runs until it gets no cheaper. */
-    void warmUp(double seconds) throws IOException {
-      double best = Double.MAX_VALUE;
-      int since = 0;
-      for (int i = 0; i < MOST_WARM_UPS && since < 2; i++) {
-        double cpu = run(128, seconds).cpuMicros();
-        since = cpu < best * (1 - GAIN) ? 0 : since + 1;
-        best = Math.min(best, cpu);
+    /**
+     * Runs until its code is compiled. Its cost does not tell: that stays level for a while before.
+     */
+    void warmUp(int outstanding, double seconds) throws IOException {
+      for (int i = 0; i < MOST_WARM_UPS; i++) {
+        double before = sum("compiled");
+        run(outstanding, seconds);
+        if (sum("compiled") - before < COMPILING * seconds * 1000) {
+          return;
+        }
       }
     }
   }
@@ -84,7 +86,7 @@ public final class PeerBenchmark {
     for (Peer peer : Peer.values()) {
       if (names.isEmpty() || names.contains(peer.label())) {
         Contender contender = Contender.start(peer);
-        contender.warmUp(seconds);
+        contender.warmUp(128, seconds);
         contenders.add(contender);
       }
     }
@@ -102,7 +104,7 @@ public final class PeerBenchmark {
       List<Contender> contenders, int outstanding, double seconds, int rounds) throws IOException {
     Map<Peer, List<Row>> rows = new TreeMap<>();
     for (Contender contender : contenders) {
-      contender.run(outstanding, seconds);
+      contender.warmUp(outstanding, seconds);
     }
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < contenders.size(); i++) {

@@ -16,7 +16,8 @@ import java.util.function.IntFunction;
 /**
  * A JVM of one contender: {@code serve <contender> <first port>} or {@code call <contender>
  * <ports>}. Obeys its standard input, a line each, and ends with it: {@code run <outstanding>
- * <seconds>} makes calls, {@code allocated} tells the bytes that its threads have allocated.
+ * <seconds>} makes calls, {@code allocated} tells the bytes that its threads have allocated, {@code
+ * compiled} the milliseconds that its compilers have worked.
  */
 public final class PeerJvm {
 
@@ -56,6 +57,8 @@ public final class PeerJvm {
                 result.micros(50),
                 result.micros(99),
                 result.perSecond()));
+      } else if (words[0].equals("compiled")) {
+        answer(Long.toString(ManagementFactory.getCompilationMXBean().getTotalCompilationTime()));
       } else {
         answer(Long.toString(allocatedBytes()));
       }
