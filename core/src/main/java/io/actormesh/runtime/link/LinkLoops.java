@@ -50,6 +50,7 @@ public final class LinkLoops {
     if (count < 0) {
       throw new IllegalArgumentException("count: " + count + " (expected: >= 0)");
     }
+    LeakDetection.disableUnlessConfigured();
     int threads = count == 0 ? Runtime.getRuntime().availableProcessors() : count;
     boolean epoll = Epoll.isAvailable();
     LinkLoops loops = new LinkLoops(group(threads, name + "-link-", epoll), epoll);
