@@ -41,10 +41,11 @@ final class Acceptor {
   /** Binds the socket; blocks for the moment that takes. */
   int listen() {
     LinkSettings settings = context.settings();
+    LinkLoops loops = context.environment().loops();
     ChannelFuture bound =
         new ServerBootstrap()
-            .group(context.environment().loops().next().parent())
-            .channel(context.environment().loops().serverChannel())
+            .group(loops.next().parent())
+            .channel(loops.serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -67,6 +68,7 @@ final class Acceptor {
               cause));
     }
     socket = bound.channel();
+    loops.add(socket);
     socket.closeFuture().addListener(closed -> portFree.complete(null));
     return ((InetSocketAddress) bound.channel().localAddress()).getPort();
   }
@@ -147,6 +149,7 @@ final class Acceptor {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
+        context.environment().loops().add(channel);
         LinkTls tls = context.settings().tls();
         if (tls != null) {
           long timeout = context.times().connectTimeout().toMillis();

@@ -83,6 +83,11 @@ final class ConnectionDialer {
     }
   }
 
+  /** Dials no more, as the loops have ended and closed what there was. */
+  void end() {
+    stopped = true;
+  }
+
   void stop() {
     stopped = true;
     cancelTimer();
@@ -133,6 +138,7 @@ final class ConnectionDialer {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
+        context.environment().loops().add(channel);
         NetworkFaults faults = context.environment().faults();
         if (faults != null) {
           channel.pipeline().addLast(new DelayedBytesHandler(faults, peer.nodeAddress()));

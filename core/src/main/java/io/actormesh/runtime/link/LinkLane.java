@@ -121,6 +121,7 @@ final class LinkLane implements OutboundCallOwner {
   private synchronized void afterShutdown(Runnable task) {
     state = LinkState.CLOSED;
     stateWhy = "the event loops have been shut down";
+    dialler.end();
     task.run();
     drain();
   }

@@ -1,17 +1,21 @@
 package io.actormesh.runtime.link;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +33,9 @@ public final class LinkLoops {
   private final EventLoopGroup group;
   private final List<EventLoop> loops;
   private final boolean epoll;
+
+  /** All open sockets: loops of Netty 4.2 that end while they run a task leave theirs open. */
+  private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
 
   private LinkLoops(EventLoopGroup group, boolean epoll) {
     this.group = group;
@@ -91,10 +98,22 @@ public final class LinkLoops {
     return loop != null && loop.parent() == group ? loop : null;
   }
 
-  /** Ends the loops after the given time; links should be closed before. Any thread. */
+  /**
+   * Registers a socket, so that it is closed when the loops end. Call this for every socket of the
+   * loops. Any thread.
+   */
+  public void add(Channel socket) {
+    var unused = open.add(socket);
+  }
+
+  /**
+   * Closes all sockets and ends the loops, at the latest after the given time; links should be
+   * closed before. Any thread.
+   */
   public CompletionStage<Void> shutdown(Duration patience) {
+    var unusedClose = open.close();
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    var unused =
+    var unusedEnd =
         group
             .shutdownGracefully(0, patience.toMillis(), TimeUnit.MILLISECONDS)
             .addListener(done -> ended.complete(null));

@@ -3,7 +3,11 @@ package io.actormesh.runtime.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +32,27 @@ class LinkLoopsTest {
     assertThat(loop.submit(others::inLoop).get(10, TimeUnit.SECONDS)).isFalse();
     assertThat(loops.inLoop()).isFalse();
     assertThat(loops.current()).isNull();
+  }
+
+  /** A task that is running ends a loop of Netty in another way than one that waits. */
+  @Test
+  void aSocketIsClosedAlsoByLoopsThatEndAmidATask() throws Exception {
+    Channel socket = listen();
+    loops.add(socket);
+    assertThat(socket.eventLoop().submit(() -> loops.shutdown(Duration.ZERO)).await(10_000))
+        .isTrue();
+    assertThat(loops.shutdown(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
+    assertThat(socket.isOpen()).isFalse();
+  }
+
+  private Channel listen() throws InterruptedException {
+    return new ServerBootstrap()
+        .group(loops.next().parent())
+        .channel(loops.serverChannel())
+        .childHandler(new ChannelInboundHandlerAdapter())
+        .bind(InetAddress.getLoopbackAddress(), 0)
+        .sync()
+        .channel();
   }
 
   @Test

@@ -5,6 +5,9 @@ import static io.actormesh.runtime.link.LinkContract.awaitEnd;
 import static io.actormesh.runtime.link.LongAwait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.actormesh.runtime.link.frame.FrameFields;
@@ -20,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Peers that die, fall silent, or do not keep to the rules. */
 class NettyLinkFaultTest {
@@ -46,6 +50,24 @@ class NettyLinkFaultTest {
       await().until(() -> allEnded(calls));
       assertThat(calls).allMatch(call -> call.ends().equals(List.of("BROKEN may have run")));
     }
+  }
+
+  /** A program may go on calling while its node ends. */
+  @Test
+  void aCallAfterTheEndOfTheLoopsFailsAndLogsNothing() throws Exception {
+    Logger netty = (Logger) LoggerFactory.getLogger("io.netty");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    netty.addAppender(lines);
+    try {
+      client.endLoops();
+      TestCall call = TestCall.say("x");
+      client.transport().to(server.peer()).send(call);
+      awaitEnd(call, "CLOSED not started");
+    } finally {
+      netty.detachAppender(lines);
+    }
+    assertThat(lines.list).isEmpty();
   }
 
   @Test

@@ -112,11 +112,16 @@ final class NettyNode implements AutoCloseable {
     loops.all().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
   }
 
+  /** Ends its event loops, and nothing else. */
+  void endLoops() throws Exception {
+    loops.shutdown(Duration.ZERO).toCompletableFuture().get(10, TimeUnit.SECONDS);
+  }
+
   @Override
   public void close() {
     try {
       transport.close(Duration.ZERO).toCompletableFuture().get(10, TimeUnit.SECONDS);
-      loops.shutdown(Duration.ZERO).toCompletableFuture().get(10, TimeUnit.SECONDS);
+      endLoops();
     } catch (Exception stuck) {
       throw new AssertionError("node " + name + " does not close", stuck);
     }

@@ -52,10 +52,12 @@ public final class HttpServer {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
+                    loops.add(channel);
                     accept(channel, context, connections, admission);
                   }
                 })
             .bind(host, port);
+    loops.add(binding.channel());
     binding.addListener(
         done -> {
           if (done.isSuccess()) {
