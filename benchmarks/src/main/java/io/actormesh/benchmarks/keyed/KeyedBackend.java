@@ -5,36 +5,46 @@ import io.actormesh.benchmarks.calls.Backend;
 import io.actormesh.benchmarks.calls.BenchConfig;
 import io.actormesh.benchmarks.calls.Echo;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import java.io.IOException;
 import java.util.Map;
 
-/** The serving JVM: {@code mesh <seed port>} or {@code pekko <seed port>}; ends with its parent. */
+/**
+ * A serving JVM, which ends with its parent. Takes {@code stateless}, {@code keyed} or {@code
+ * pekko}, and the port of a seed.
+ */
 public final class KeyedBackend {
+
+  /** Else later rounds would measure how actors stop and start. */
+  private static final String ALL_STAY =
+      "actormesh.keyed { max-actors = 2000000, idle-after = 1 h }";
 
   private KeyedBackend() {}
 
   public static void main(String[] arguments) throws IOException {
     int seed = Integer.parseInt(arguments[1]);
-    if (arguments[0].equals("mesh")) {
-      var unused =
-          MeshNode.builder()
-              .config(
-                  ConfigFactory.parseString("actormesh.keyed.max-actors = 2000000")
-                      .withFallback(BenchConfig.mesh()))
-              .environment(
-                  Map.of(
-                      "MESH_PORT", "0",
-                      "MESH_HTTP_PORT", "",
-                      "MESH_ADMIN_PORT", "0",
-                      "MESH_SEEDS", "127.0.0.1:" + seed))
-              .host(Echo.POOL, Echo::create)
-              .host(KeyedEcho.CONTRACT, Placement.keyed("key"), KeyedEcho::create)
-              .start();
-    } else {
-      var unused = RawSharding.start(0, seed, true);
-    }
+    var unused =
+        switch (arguments[0]) {
+          case "stateless" -> node(seed).host(Echo.POOL, Echo::create).start();
+          case "keyed" ->
+              node(seed)
+                  .host(KeyedEcho.CONTRACT, Placement.keyed("key"), KeyedEcho::create)
+                  .start();
+          default -> RawSharding.start(0, seed, true);
+        };
     Backend.awaitParent();
     Runtime.getRuntime().halt(0);
+  }
+
+  private static MeshNodeBuilder node(int seed) {
+    return MeshNode.builder()
+        .config(ConfigFactory.parseString(ALL_STAY).withFallback(BenchConfig.mesh()))
+        .environment(
+            Map.of(
+                "MESH_PORT", "0",
+                "MESH_HTTP_PORT", "",
+                "MESH_ADMIN_PORT", "0",
+                "MESH_SEEDS", "127.0.0.1:" + seed));
   }
 }

@@ -45,7 +45,9 @@ public final class KeyedBenchmark {
             .config(BenchConfig.mesh())
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "", "MESH_ADMIN_PORT", "0"))
             .start();
-    List<Process> server = List.of(server("mesh", node.clusterPort()));
+    List<Process> server = List.of(server("keyed", node.clusterPort()));
+    // A JVM of its own, or it would pay for the garbage collector's work on the keys.
+    List<Process> statelessServer = List.of(server("stateless", node.clusterPort()));
     ServiceClient<Echo.Command> stateless = node.client(Echo.POOL);
     ServiceClient<KeyedEcho.Command> keyed = node.client(KeyedEcho.CONTRACT);
 
@@ -54,7 +56,7 @@ public final class KeyedBenchmark {
         new Contender(
             "mesh, stateless",
             number -> stateless.ask(replyTo -> new Echo.Say(Echo.TEXT, number, replyTo)),
-            server));
+            statelessServer));
     for (int keys : KEYS) {
       contenders.add(
           new Contender(
@@ -74,12 +76,26 @@ public final class KeyedBenchmark {
     }
     System.out.println("warming up: " + warmUp + " s each");
     contenders.forEach(contender -> ClosedLoop.run(contender.call(), 64, warmUp));
+    makeAll(keyed, KEYS[KEYS.length - 1]);
     Comparison comparison = new Comparison(seconds, rounds);
     comparison.measure(contenders, 64, 1);
     comparison.print(contenders.get(0));
     server.forEach(Process::destroyForcibly);
+    statelessServer.forEach(Process::destroyForcibly);
     rawServer.forEach(Process::destroyForcibly);
     Runtime.getRuntime().halt(0);
+  }
+
+  /** Calls every key once: what is measured are calls to actors that live. */
+  private static void makeAll(ServiceClient<KeyedEcho.Command> keyed, int keys) {
+    IntFunction<CompletionStage<Said>> call =
+        each(
+            keys,
+            (key, number) ->
+                keyed.ask(replyTo -> new KeyedEcho.Say(key, Echo.TEXT, number, replyTo)));
+    for (long made = 0; made < keys; ) {
+      made += ClosedLoop.run(call, 256, 1).latencyNanos().getTotalCount();
+    }
   }
 
   /** Calls each key in turn. */
@@ -90,8 +106,13 @@ public final class KeyedBenchmark {
   }
 
   private static Process server(String kind, int seed) throws IOException {
+    String heap = kind.equals("keyed") ? "6g" : "512m";
+    // Memory that is used for the first time costs more than a call.
     return Backends.run(
-            List.of("-Xms3g", "-Xmx3g"), KeyedBackend.class, kind, Integer.toString(seed))
+            List.of("-Xms" + heap, "-Xmx" + heap, "-XX:+AlwaysPreTouch"),
+            KeyedBackend.class,
+            kind,
+            Integer.toString(seed))
         .process();
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Delivery<C> {
 
-  /** Null when it is over: its key may wait long for the next one, and would keep it in memory. */
+  /** Null when it is over: the next sweep of {@link CallsByKey} may be long in coming. */
   private volatile @Nullable HostedCall<C> call;
 
   private @Nullable C message;
@@ -45,14 +45,14 @@ final class Delivery<C> {
   void returned() {
     message = null;
     HostedCall<C> present = call;
-    if (present != null && present.over() && present.replied() == null) {
+    if (present != null && over() && present.replied() == null) {
       call = null;
     }
   }
 
   boolean over() {
     HostedCall<C> present = call;
-    return present == null || present.over();
+    return present == null || (present.over() && !present.replying());
   }
 
   /** The stream that it was answered with; null if it was not. */

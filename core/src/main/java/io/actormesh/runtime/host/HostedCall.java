@@ -68,6 +68,7 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
   private @Nullable ReplyRef replyRef;
   private volatile @Nullable HostedStream argument;
   private volatile @Nullable HostedStream replied;
+  private volatile boolean replySent;
   private @Nullable MeshSpan span;
   private @Nullable InboundLimitedCall limited;
 
@@ -167,6 +168,11 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
   /** Whether neither its caller waits for it nor the service works on it. */
   boolean over() {
     return ended() && state != CallState.OVERDUE;
+  }
+
+  /** Whether its reply is being sent, so that {@link #replied} does not know the stream yet. */
+  boolean replying() {
+    return state == CallState.ANSWERED && !replySent && !oneWay();
   }
 
   /** The stream that it was answered with; null if it was not. */
@@ -344,9 +350,7 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
     }
     long serviceNanos = served();
     binding.late().answered(serviceNanos, startedNanos + serviceNanos);
-    Sent sent =
-        binding.replies().send(inbound, message, instance.streams(), instance.maxPayload(), load());
-    replied = sent.stream();
+    Sent sent = send(message);
     if (sent.refusal() != null || sent.error()) {
       binding.trail().failed(instance.nowNanos());
     }
@@ -362,6 +366,17 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
     }
     endSpan(sent.refusal(), sent.error());
     settled(Limiter.Outcome.SUCCESS);
+  }
+
+  private Sent send(Object reply) {
+    try {
+      Sent sent =
+          binding.replies().send(inbound, reply, instance.streams(), instance.maxPayload(), load());
+      replied = sent.stream();
+      return sent;
+    } finally {
+      replySent = true;
+    }
   }
 
   private void failArgument() {

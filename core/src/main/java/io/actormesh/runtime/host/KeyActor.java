@@ -1,8 +1,6 @@
 package io.actormesh.runtime.host;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,8 +18,8 @@ final class KeyActor<C> {
   final String key;
   final int partition;
 
-  /** Delivered and not known to be over, oldest first. */
-  private final Deque<Delivery<C>> calls = new ArrayDeque<>(4);
+  /** Those of all keys. */
+  private final CallsByKey<KeyActor<C>, Delivery<C>> calls;
 
   /** Streams that it has replied and that are read. */
   private final List<HostedStream> streams = new ArrayList<>(0);
@@ -40,7 +38,8 @@ final class KeyActor<C> {
   long notBeforeNanos;
   @Nullable Throwable failure;
 
-  KeyActor(String key, int partition, long nowNanos) {
+  KeyActor(String key, int partition, CallsByKey<KeyActor<C>, Delivery<C>> calls, long nowNanos) {
+    this.calls = calls;
     this.key = key;
     this.partition = partition;
     this.usedNanos = nowNanos;
@@ -49,34 +48,29 @@ final class KeyActor<C> {
 
   /** Whether it has as many calls as it may. */
   boolean full(int most) {
-    if (calls.size() >= most) {
-      forgetEnded();
-    }
-    return calls.size() >= most;
+    return calls.has(this, most);
   }
 
   void add(Delivery<C> delivery, long nowNanos) {
-    Delivery<C> first = calls.peekFirst();
-    if (first != null && first.over()) {
-      calls.removeFirst();
-      keepStream(first);
-    }
-    calls.addLast(delivery);
+    calls.add(this, delivery);
     usedNanos = nowNanos;
     if (delivery.call().oneWay()) {
       oneWayNanos = nowNanos;
     }
   }
 
-  private void forgetEnded() {
-    calls.removeIf(
-        one -> {
-          boolean over = one.over();
-          if (over) {
-            keepStream(one);
-          }
-          return over;
-        });
+  /** Whether one of its calls is over; if so, it keeps the stream that was replied. */
+  boolean settle(Delivery<C> delivery) {
+    boolean over = delivery.over();
+    if (over) {
+      keepStream(delivery);
+    }
+    return over;
+  }
+
+  /** Whether it has a call that is not over; settles the others. */
+  boolean busy() {
+    return calls.has(this, 1);
   }
 
   private void keepStream(Delivery<C> ended) {
@@ -88,8 +82,7 @@ final class KeyActor<C> {
 
   /** Whether no call or one-way message is lost if it stops now. */
   boolean finished(long nowNanos) {
-    forgetEnded();
-    return calls.isEmpty() && nowNanos - oneWayNanos >= SETTLING_NANOS;
+    return !busy() && nowNanos - oneWayNanos >= SETTLING_NANOS;
   }
 
   /** Whether it has neither calls nor streams that are read. */
@@ -101,21 +94,19 @@ final class KeyActor<C> {
 
   /** The streams that it had replied, of which it knows nothing any more. */
   List<HostedStream> takeStreams() {
-    forgetEnded();
+    calls.sweep(this);
     List<HostedStream> had = List.copyOf(streams);
     streams.clear();
     return had;
   }
 
   /** Its calls, oldest first. */
-  Deque<Delivery<C>> calls() {
-    return calls;
+  Iterable<Delivery<C>> calls() {
+    return calls.of(this);
   }
 
   /** The calls that it had, which it has no more. */
-  Deque<Delivery<C>> take() {
-    Deque<Delivery<C>> had = new ArrayDeque<>(calls);
-    calls.clear();
-    return had;
+  Iterable<Delivery<C>> take() {
+    return calls.take(this);
   }
 }

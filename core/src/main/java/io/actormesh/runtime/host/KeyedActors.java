@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -59,8 +59,18 @@ final class KeyedActors<C> {
 
   private record Releasing(Release order, long untilNanos) {}
 
+  private static final Props PROPS =
+      DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
+
   private static final Duration RELEASED = Duration.ofMillis(5);
+
+  /** How often each actor is looked at in the time after which it is idle. */
   private static final int LOOKS_PER_IDLE_TIME = 4;
+
+  /** Looking at a million actors takes a second, for which no call must wait. */
+  private static final int PARTS_OF_LOOK = 50;
+
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
 
   /** When there are too many actors. */
   private static final int LOOKED_AT = 8;
@@ -78,7 +88,14 @@ final class KeyedActors<C> {
 
   private final Map<ActorRef<?>, KeyActor<C>> byRef = new HashMap<>();
   private final Map<Integer, Set<KeyActor<C>>> byPartition = new HashMap<>();
+  private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
   private final List<Releasing> releasing = new ArrayList<>();
+
+  /** Between looks at some of the actors. */
+  private final Duration pause;
+
+  /** How many of all it looks at then. */
+  private final double part;
 
   private KeyedActors(
       ActorContext<Message> context,
@@ -94,6 +111,10 @@ final class KeyedActors<C> {
     this.settings = place.settings();
     this.keys = keys;
     this.behavior = behavior;
+    Duration look = settings.idleAfter().dividedBy(LOOKS_PER_IDLE_TIME);
+    Duration portion = look.dividedBy(PARTS_OF_LOOK);
+    this.pause = portion.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : portion;
+    this.part = Math.min(1, (double) pause.toNanos() / look.toNanos());
   }
 
   static <C> Behavior<RunToken> create(
@@ -110,7 +131,6 @@ final class KeyedActors<C> {
   }
 
   private Behavior<Message> run() {
-    Duration pause = settings.idleAfter().dividedBy(LOOKS_PER_IDLE_TIME);
     timers.startTimerWithFixedDelay(Look.AT_IDLE, pause);
     place.keptBy(context.getSelf());
     instance.started(context.getSelf().narrow());
@@ -156,7 +176,8 @@ final class KeyedActors<C> {
       return;
     }
     KeyActor<C> actor =
-        actors.computeIfAbsent(key, made -> new KeyActor<>(made, partition, instance.nowNanos()));
+        actors.computeIfAbsent(
+            key, made -> new KeyActor<>(made, partition, calls, instance.nowNanos()));
     if (actor.full(settings.callsPerKey())) {
       refuse(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
       return;
@@ -218,7 +239,7 @@ final class KeyedActors<C> {
     Behavior<Delivery<C>> served =
         Behaviors.intercept(KeyInterceptor::new, Behaviors.setup(own -> behavior.apply(actor.key)));
     String name = URLEncoder.encode(actor.key, StandardCharsets.UTF_8);
-    ActorRef<Delivery<C>> made = context.spawn(served, name, DispatcherSelector.sameAsParent());
+    ActorRef<Delivery<C>> made = context.spawn(served, name, PROPS);
     context.watch(made);
     actor.actor = made;
     actor.stopping = false;
@@ -282,7 +303,7 @@ final class KeyedActors<C> {
         again(actor, delivery);
       }
     }
-    if (actor.actor == null && actor.calls().isEmpty() && (cause == null || asked)) {
+    if (actor.actor == null && !actor.busy() && (cause == null || asked)) {
       actors.remove(actor.key);
     }
     return Behaviors.same();
@@ -311,14 +332,19 @@ final class KeyedActors<C> {
   // --------------------------------------------------------------------------
 
   private Behavior<Message> onLook() {
+    calls.sweep();
     long now = instance.nowNanos();
-    for (Iterator<KeyActor<C>> each = actors.values().iterator(); each.hasNext(); ) {
-      KeyActor<C> actor = each.next();
-      if (now - actor.usedNanos >= settings.idleAfter().toNanos() && actor.idle(now)) {
+    long number = (long) Math.ceil(part * actors.size());
+    for (KeyActor<C> actor : actors.values().stream().limit(number).toList()) {
+      // Asked first, so that a key in constant use forgets the streams that have ended, too.
+      boolean idle = actor.idle(now) && now - actor.usedNanos >= settings.idleAfter().toNanos();
+      if (idle) {
         stop(actor);
-        if (actor.actor == null) {
-          each.remove();
-        }
+      }
+      actors.remove(actor.key);
+      if (!idle || actor.actor != null) {
+        // To the end, so that the next look is at others.
+        actors.put(actor.key, actor);
       }
     }
     return Behaviors.same();
