@@ -5,8 +5,10 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StateStore;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -23,23 +25,23 @@ public final class JdbcStateStore implements StateStore {
       List.of(
           "jdbc-journal", "jdbc-snapshot-store", "jdbc-read-journal", "jdbc-durable-state-store");
 
-  /**
-   * A store that is away is noticed by three calls, all others fail at once; it is tried again each
-   * second.
-   */
-  private static final Map<String, Object> BREAKER =
-      Map.of("max-failures", 3, "call-timeout", "5s", "reset-timeout", "1s");
+  /** The plugin quotes the names of its tables for H2, but not in all of its statements. */
+  private static final String ANY_CASE = "CASE_INSENSITIVE_IDENTIFIERS";
 
   /** Made by {@link java.util.ServiceLoader}. */
   public JdbcStateStore() {}
 
   /** A committed event is on the disk when its command is answered, whatever ends the process. */
   static String url(StateSettings settings) {
-    return settings.embedded()
-        ? "jdbc:h2:file:"
-            + settings.directory().toAbsolutePath().resolve("state")
-            + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE"
-        : settings.url();
+    String url =
+        settings.embedded()
+            ? "jdbc:h2:file:"
+                + settings.directory().toAbsolutePath().resolve("state")
+                + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE"
+            : settings.url();
+    return url.startsWith("jdbc:h2:") && !url.toUpperCase(Locale.ROOT).contains(ANY_CASE)
+        ? url + ";" + ANY_CASE + "=TRUE"
+        : url;
   }
 
   @Override
@@ -68,10 +70,12 @@ public final class JdbcStateStore implements StateStore {
     Map<String, Object> values = new HashMap<>();
     values.put("pekko.persistence.journal.plugin", "jdbc-journal");
     values.put("pekko.persistence.snapshot-store.plugin", "jdbc-snapshot-store");
-    values.put("pekko.persistence.state.plugin", "jdbc-durable-state-store");
+    values.put("pekko.persistence.state.plugin", DurableStatePlugin.ID);
+    values.put(DurableStatePlugin.ID + ".class", DurableStatePlugin.class.getName());
     PLUGINS.forEach(plugin -> values.put(plugin + ".use-shared-db", "slick"));
-    values.put("jdbc-journal.circuit-breaker", BREAKER);
-    values.put("jdbc-snapshot-store.circuit-breaker", BREAKER);
+    values.put("jdbc-journal.circuit-breaker", DatabaseBreaker.SETTINGS);
+    values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
+    values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
     values.put(SHARED + ".profile", database.profile());
     values.put(SHARED + ".db", pool(settings, database));
     return ConfigFactory.parseMap(values, "actormesh state settings");

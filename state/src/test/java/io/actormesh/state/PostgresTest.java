@@ -120,6 +120,27 @@ class PostgresTest {
   }
 
   @Test
+  void aSnapshotThatCannotBeReadStopsNoOtherCartHoweverOftenItIsTried() throws Exception {
+    database.execute(
+        """
+        insert into snapshot (persistence_id, sequence_number, created, snapshot_ser_id,
+            snapshot_ser_manifest, snapshot_payload)
+          select 'cart|bad-' || n, 1, 0, 7355026, '2/cart/contents', ''
+          from generate_series(0, 9) n
+        """);
+    // Both nodes have found the database again, if another test took it away.
+    for (int i = 0; i < 10; i++) {
+      String cart = "before-" + i;
+      await().atMost(20, SECONDS).ignoreExceptions().until(() -> added(cart).changes() > 0);
+    }
+
+    for (int i = 0; i < 10; i++) {
+      assertThat(failure(add("bad-" + i))).hasMessageContaining("2/cart/contents");
+    }
+    assertThat(added("beside-bad").changes()).isEqualTo(1);
+  }
+
+  @Test
   void anEventThatCannotBeReadStopsItsCartWithTheReasonAndNoOther() throws Exception {
     added("unreadable");
     added("readable");

@@ -1,0 +1,78 @@
+package io.actormesh.runtime.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.actormesh.runtime.contract.StoredType;
+import java.io.NotSerializableException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Events of one release of an application, as others read them. */
+class StateSerializerTest {
+
+  interface First {
+    sealed interface Event {}
+
+    record Added(String item, int count) implements First.Event {}
+  }
+
+  interface Later {
+    sealed interface Event {}
+
+    record Added(String item, Optional<String> note, List<String> tags) implements Later.Event {}
+
+    record Emptied() implements Later.Event {}
+  }
+
+  interface Clashing {
+    sealed interface Event {}
+
+    record Added(List<String> item) implements Clashing.Event {}
+  }
+
+  private static final String MANIFEST = "1/cart/event";
+  private static final First.Added ADDED = new First.Added("tea", 2);
+  private static final String VERSION_1 = "bf656164646564bf646974656d6374656165636f756e7402ffff";
+
+  private final StateSerializer first = of(First.Event.class);
+  private final StateSerializer later = of(Later.Event.class);
+  private final byte[] stored = HexFormat.of().parseHex(VERSION_1);
+
+  private static StateSerializer of(Class<?> type) {
+    return new StateSerializer(StoredType.of("cart", List.of(type)));
+  }
+
+  @Test
+  void theFormatIsThatOfVersionOne() throws Exception {
+    assertThat(first.identifier()).isEqualTo(7_355_026);
+    assertThat(first.manifest(ADDED)).isEqualTo(MANIFEST);
+    assertThat(HexFormat.of().formatHex(first.toBinary(ADDED))).isEqualTo(VERSION_1);
+    assertThat(first.fromBinary(stored, MANIFEST)).isEqualTo(ADDED);
+  }
+
+  @Test
+  void fieldsMayComeAndGoAndClassesMayMove() throws Exception {
+    assertThat(later.fromBinary(stored, MANIFEST))
+        .isEqualTo(new Later.Added("tea", Optional.empty(), List.of()));
+    byte[] newer = later.toBinary(new Later.Added("tea", Optional.of("green"), List.of("hot")));
+    assertThat(first.fromBinary(newer, MANIFEST)).isEqualTo(new First.Added("tea", 0));
+  }
+
+  @Test
+  void anEventOfAnUnknownKindIsNotSkipped() {
+    byte[] newer = later.toBinary(new Later.Emptied());
+    assertThatThrownBy(() -> first.fromBinary(newer, MANIFEST))
+        .isInstanceOf(NotSerializableException.class)
+        .hasMessageContaining("emptied");
+  }
+
+  @Test
+  void aFieldWhoseTypeHasChangedIsNamed() {
+    assertThatThrownBy(() -> of(Clashing.Event.class).fromBinary(stored, MANIFEST))
+        .isInstanceOf(NotSerializableException.class)
+        .hasMessageContainingAll(MANIFEST, "item");
+  }
+}

@@ -1,0 +1,43 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+
+/** A counter whose latest state is kept: plain Pekko Persistence. */
+final class Counter extends DurableStateBehavior<Counter.Command, Counter.Count> {
+
+  static final ServiceContract<Command> CONTRACT = ServiceContract.of("counter", Command.class);
+
+  sealed interface Command {}
+
+  record Increment(String name, ActorRef<Count> replyTo) implements Command {}
+
+  /** The next actor of the key has to read its state. */
+  record Stop(String name, ActorRef<Count> replyTo) implements Command {}
+
+  record Count(int value) {}
+
+  Counter(String name) {
+    super(PersistenceId.of("counter", name));
+  }
+
+  @Override
+  public Count emptyState() {
+    return new Count(0);
+  }
+
+  @Override
+  public CommandHandler<Command, Count> commandHandler() {
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(
+            Increment.class,
+            (count, one) ->
+                Effect().persist(new Count(count.value() + 1)).thenReply(one.replyTo(), now -> now))
+        .onCommand(Stop.class, one -> Effect().stop().thenReply(one.replyTo(), now -> now))
+        .build();
+  }
+}

@@ -1,0 +1,89 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.state.Counter.Count;
+import io.actormesh.state.Counter.Increment;
+import io.actormesh.state.Counter.Stop;
+import io.actormesh.testkit.MeshCluster;
+import java.sql.SQLException;
+import java.util.function.BiFunction;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Test;
+
+/** What holds for a {@code DurableStateBehavior} in every database. */
+abstract class DurableStateContract {
+
+  abstract MeshCluster mesh();
+
+  abstract void execute(String sql) throws SQLException;
+
+  static MeshCluster start(String settings) {
+    return MeshCluster.builder()
+        .nodes(1)
+        .config(settings + "\nactormesh.services.counter.deadline = 20 s")
+        .each(
+            (node, place) ->
+                node.host(
+                    Counter.CONTRACT, Placement.keyed("name").storing(Count.class), Counter::new))
+        .start();
+  }
+
+  int call(String name, BiFunction<String, ActorRef<Count>, Counter.Command> message)
+      throws Exception {
+    return mesh()
+        .client(Counter.CONTRACT)
+        .<Count>ask(replyTo -> message.apply(name, replyTo))
+        .get(25, SECONDS)
+        .value();
+  }
+
+  /** After a failure calls are refused for a moment. */
+  int incrementedAgain(String name) {
+    return await()
+        .atMost(30, SECONDS)
+        .ignoreExceptions()
+        .until(() -> call(name, Increment::new), any -> true);
+  }
+
+  @Test
+  void theNextActorOfAKeyHasItsState() throws Exception {
+    call("kept", Increment::new);
+    call("kept", Increment::new);
+    call("kept", Stop::new);
+    assertThat(call("kept", Increment::new)).isEqualTo(3);
+  }
+
+  @Test
+  void aStateThatCannotBeReadStopsItsKeyWithTheReasonAndIsNotOverwritten() throws Exception {
+    call("unreadable", Increment::new);
+    call("unreadable", Stop::new);
+    update("unreadable", "state_serial_manifest = '2/counter/count'");
+
+    assertThatThrownBy(() -> call("unreadable", Increment::new))
+        .hasMessageContainingAll("MESH-STATE-UNAVAILABLE", "2/counter/count");
+    assertThat(call("readable", Increment::new)).isEqualTo(1);
+
+    update("unreadable", "state_serial_manifest = '1/counter/count'");
+    assertThat(incrementedAgain("unreadable")).isEqualTo(2);
+  }
+
+  @Test
+  void anActorThatIsNotTheOnlyWriterIsRefused() throws Exception {
+    call("fenced", Increment::new);
+    update("fenced", "revision = 2");
+
+    assertThatThrownBy(() -> call("fenced", Increment::new))
+        .hasMessageContaining("MESH-STATE-UNAVAILABLE");
+    assertThat(incrementedAgain("fenced")).isEqualTo(2);
+  }
+
+  private void update(String name, String change) throws SQLException {
+    execute(
+        "update durable_state set " + change + " where persistence_id = 'counter|" + name + "'");
+  }
+}

@@ -1,0 +1,60 @@
+package io.actormesh.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.testkit.MeshCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** In a file that was made with H2's defaults, by which the case of names matters. */
+class H2DurableStateTest extends DurableStateContract {
+
+  private static String url;
+  private static MeshCluster mesh;
+
+  @BeforeAll
+  static void begin(@TempDir Path folder) throws SQLException {
+    url = "jdbc:h2:file:" + folder.resolve("state");
+    run(Tables.script(Database.H2));
+    mesh = start("actormesh.state.url = \"" + url + "\"");
+  }
+
+  @AfterAll
+  static void end() {
+    mesh.close();
+  }
+
+  @Override
+  MeshCluster mesh() {
+    return mesh;
+  }
+
+  @Override
+  void execute(String sql) throws SQLException {
+    run(sql);
+  }
+
+  private static void run(String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Test
+  void theWarmUpLeavesNoEvents() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet events = statement.executeQuery("select * from \"event_journal\"")) {
+      assertThat(events.next()).isFalse();
+    }
+  }
+}

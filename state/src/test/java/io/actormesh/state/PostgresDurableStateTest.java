@@ -1,0 +1,66 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.state.Counter.Increment;
+import io.actormesh.testkit.MeshCluster;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class PostgresDurableStateTest extends DurableStateContract {
+
+  private static PostgresServer database;
+  private static MeshCluster mesh;
+
+  @BeforeAll
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  static void begin() throws Exception {
+    database = PostgresServer.start();
+    mesh = start(database.settings());
+  }
+
+  @AfterAll
+  static void end() {
+    if (mesh != null) {
+      mesh.close();
+    }
+    if (database != null) {
+      database.close();
+    }
+  }
+
+  @Override
+  MeshCluster mesh() {
+    return mesh;
+  }
+
+  @Override
+  void execute(String sql) throws SQLException {
+    database.execute(sql);
+  }
+
+  @Test
+  void whileTheDatabaseIsAwayCallsDoNotWaitForItAndAfterwardsNothingIsLost() throws Exception {
+    call("away", Increment::new);
+    database.crash();
+    try {
+      await()
+          .atMost(30, SECONDS)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> call("away", Increment::new))
+                      .hasMessageContainingAll("MESH-STATE-UNAVAILABLE", "failing fast"));
+    } finally {
+      database.begin();
+    }
+    assertThat(incrementedAgain("away")).isEqualTo(2);
+  }
+}
