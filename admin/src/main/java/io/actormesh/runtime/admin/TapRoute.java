@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -24,8 +23,8 @@ import org.apache.pekko.util.ByteString;
 final class TapRoute {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  private static final ContentType LINES = ContentTypes.parse("application/x-ndjson");
-  private static final ContentType EVENTS = ContentTypes.parse("text/event-stream");
+  private static final String LINES = "application/x-ndjson";
+  private static final String EVENTS = "text/event-stream";
 
   /** Keeps proxies from closing a quiet connection, and finds out that the other side has gone. */
   private static final Duration QUIET = Duration.ofSeconds(5);
@@ -64,7 +63,7 @@ final class TapRoute {
     return HttpResponse.create()
         .withEntity(
             HttpEntities.createChunked(
-                events ? EVENTS : LINES, Source.single(quiet).concat(lines)));
+                ContentTypes.parse(events ? EVENTS : LINES), Source.single(quiet).concat(lines)));
   }
 
   private static Stream<String> lines(TapBatch batch) {
