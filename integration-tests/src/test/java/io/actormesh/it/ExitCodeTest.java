@@ -51,6 +51,19 @@ class ExitCodeTest {
     assertThat(stuck.log()).contains("There are no numbers.", "actor system does not end");
   }
 
+  @Test
+  void aRemovedNodeEndsWith255AndDoesNotWaitForAnActorSystemThatDoesNotEnd() throws IOException {
+    try (JvmMesh mesh = JvmMesh.of(RemovedStuckNode.class, 1)) {
+      String itself = mesh.seeds().replace("127.0.0.1", "removed.test");
+      JvmNode removed =
+          inside(ProdProfile.in(mesh, folder, "removed"), "removed", itself)
+              .jvm("-Dpekko.coordinated-shutdown.phases.actor-system-terminate.timeout=10m")
+              .launch();
+      assertThat(removed.awaitEnd(LIMIT)).as(removed::log).isEqualTo(255);
+      assertThat(removed.log()).contains("has ended, as the cluster had removed it");
+    }
+  }
+
   private static JvmNode lost(JvmNodeBuilder node) {
     return node.jvm("-Dactormesh.discovery.join-timeout=2s").launch();
   }

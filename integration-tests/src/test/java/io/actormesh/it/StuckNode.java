@@ -22,7 +22,7 @@ public final class StuckNode {
         .start();
   }
 
-  private static Behavior<Probe.Command> endless() {
+  static Behavior<Probe.Command> endless() {
     return Behaviors.receive(Probe.Command.class)
         .onSignal(
             PostStop.class,

@@ -130,6 +130,9 @@ final class Lifecycle {
   }
 
   private CompletionStage<Done> drainOnce() {
+    if (removed()) {
+      parts.removalExit().ifPresent(this::exitAfterShutdown);
+    }
     Phase before = state.drain();
     // No node was told that this one serves, or none is to be told that it does not.
     if (before == Phase.KILLED) {
@@ -139,6 +142,17 @@ final class Lifecycle {
       return registrations.leave().thenApply(gone -> Done.getInstance());
     }
     return (removed() ? endRemoved() : drain()).exceptionally(this::giveUp);
+  }
+
+  private void exitAfterShutdown(RemovalExit exit) {
+    // It runs already: this only gets its stage.
+    CoordinatedShutdown.get(parts.system())
+        .runAll(CoordinatedShutdown.clusterDowningReason())
+        .whenComplete(
+            (done, failure) -> {
+              exit.after(terminated);
+              end();
+            });
   }
 
   private boolean removed() {

@@ -62,6 +62,16 @@ final class NodeConfig {
 
   /** The configuration of the node's actor system. */
   Config system() {
+    Config system = wanted();
+    return RemovalExit.of(system).map(exit -> exit.replacingPekkos(system)).orElse(system);
+  }
+
+  /** How the process ends when the cluster has removed the node; empty if it goes on. */
+  Optional<RemovalExit> removalExit() {
+    return RemovalExit.of(wanted());
+  }
+
+  private Config wanted() {
     return ConfigFactory.parseString(
             // The mesh drains in one task of the first phase, and all phases after it have little
             // left to do.

@@ -113,6 +113,10 @@ final class NodeParts {
     return node.config().formation();
   }
 
+  Optional<RemovalExit> removalExit() {
+    return node.config().removalExit();
+  }
+
   Host host() {
     return network.host();
   }
