@@ -7,6 +7,8 @@
     </encoder>
   </appender>
   <logger name="org.apache.pekko" level="WARN"/>
+  <!-- warns of each connection to a node that ends; the mesh says who left, and how -->
+  <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
   <root level="OFF">
     <appender-ref ref="STDOUT"/>

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.event.Logging;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +73,14 @@ final class Lifecycle {
         "actormesh-vitals",
         () -> {
           parts.vitals().close();
+          return CompletableFuture.completedStage(Done.getInstance());
+        });
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+        "actormesh-quiet",
+        () -> {
+          // Pekko cuts its connections when it ends, and would warn twice of each.
+          system.classicSystem().eventStream().setLogLevel(Logging.ErrorLevel());
           return CompletableFuture.completedStage(Done.getInstance());
         });
     system.getWhenTerminated().whenComplete((done, failure) -> end());

@@ -1,0 +1,57 @@
+package io.actormesh.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.typesafe.config.ConfigFactory;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Operators look into every warning: the end of a node is no cause for one. */
+class QuietEndTest {
+
+  private static final Logger ROOT =
+      (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+
+  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+  private final MeshNode stays = node("").host(Greeter.CONTRACT, Greeter::create).start();
+
+  @BeforeEach
+  void listen() {
+    lines.start();
+  }
+
+  @AfterEach
+  void stop() {
+    ROOT.detachAppender(lines);
+    stays.close();
+  }
+
+  @Test
+  void aNodeThatLeavesDoesNotWarnOfTheConnectionsThatItCloses() throws Exception {
+    MeshNode leaves = node("127.0.0.1:" + stays.clusterPort()).start();
+    ROOT.addAppender(lines);
+    leaves.drain().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    // The one that stays may warn of a connection that was reset.
+    assertThat(lines.list)
+        .isNotEmpty()
+        .noneMatch(line -> line.getFormattedMessage().contains("has been aborted"));
+  }
+
+  private static MeshNodeBuilder node(String seeds) {
+    return MeshNode.builder()
+        .config(ConfigFactory.parseString("actormesh.drain.quiet-period = 0 s"))
+        .environment(
+            Map.of(
+                "MESH_PORT", "0",
+                "MESH_HTTP_PORT", "",
+                "MESH_ADMIN_PORT", "0",
+                "MESH_SEEDS", seeds));
+  }
+}
