@@ -8,9 +8,10 @@ FROM eclipse-temurin:17-jre
 COPY target/${artifactId}.jar /app/app.jar
 
 # With an archive of the classes that it loads, an application starts in half the time; the archive takes 100 MB. To write
-# it, the application runs here for ten seconds, alone and with nothing kept.
+# it, the application runs here for ten seconds, alone and with nothing kept, and serves requests of its own.
 RUN MESH_POLICIES_DIR=/tmp/policies MESH_STATE_URL=jdbc:h2:mem:archive timeout 10 \
-  java -XX:+AlwaysActAsServerClassMachine -XX:ArchiveClassesAtExit=/app/app.jsa -jar /app/app.jar; rm -rf /tmp/policies
+  java -XX:+AlwaysActAsServerClassMachine -XX:ArchiveClassesAtExit=/app/app.jsa -Dactormesh.warm-up=1s \
+  -jar /app/app.jar; rm -rf /tmp/policies
 
 # A number, so that Kubernetes can see that it is not root.
 USER 10001:10001

@@ -110,6 +110,7 @@ final class NamespacedMesh implements FaultyMesh {
     command.addAll(
         List.of(
             "-Dactormesh.cluster.profile=fast",
+            "-Dactormesh.warm-up=0s",
             "-Dactormesh.admin.tls=off",
             "-Dactormesh.admin.read=open"));
     command.addAll(classes());

@@ -29,6 +29,9 @@ record ProdProfile(JvmMesh mesh, Path hosts) {
         .env("MESH_HOST", name + ".test")
         .env("MESH_SEEDS", seeds)
         .env("MESH_POLICIES_DIR", hosts.resolveSibling(name + "-policies").toString())
-        .jvm("-Djdk.net.hosts.file=" + hosts, "-Dactormesh.discovery.seed-timeout=1s");
+        .jvm(
+            "-Djdk.net.hosts.file=" + hosts,
+            "-Dactormesh.discovery.seed-timeout=1s",
+            "-Dactormesh.warm-up=0s");
   }
 }

@@ -100,9 +100,10 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
-  public CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings) {
+  public CompletionStage<Done> warmUp(
+      ActorSystem<?> system, StateSettings settings, Duration time) {
     String id = WarmUp.id();
-    return WarmUp.run(system, id)
+    return WarmUp.run(system, id, time)
         .thenApplyAsync(
             done -> {
               new Tables(url(settings), settings).forget(id);

@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -28,6 +29,7 @@ final class Tables {
       Map.of("connectTimeout", "2", "socketTimeout", "10", "tcpKeepAlive", "true");
 
   private static final String JOURNAL = "event_journal";
+  private static final String SNAPSHOTS = "snapshot";
 
   /** H2's own number for files that another process has open. */
   private static final int IN_USE = 90_020;
@@ -64,13 +66,16 @@ final class Tables {
     }
   }
 
-  /** Removes the events of an actor that there will never be again. */
+  /** Removes what an actor has stored that there will never be again. */
   void forget(String persistenceId) {
-    try (Connection connection = connect();
-        PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM " + JOURNAL + " WHERE persistence_id = ?")) {
-      delete.setString(1, persistenceId);
-      delete.executeUpdate();
+    try (Connection connection = connect()) {
+      for (String table : List.of(JOURNAL, SNAPSHOTS)) {
+        try (PreparedStatement delete =
+            connection.prepareStatement("DELETE FROM " + table + " WHERE persistence_id = ?")) {
+          delete.setString(1, persistenceId);
+          delete.executeUpdate();
+        }
+      }
     } catch (SQLException failed) {
       LOG.debug("The events of {} stay.", persistenceId, failed);
     }

@@ -18,6 +18,9 @@ public final class ColdBenchmark {
   private static final String QUERY =
       "?text=The+quick+brown+fox+jumps+over+the+lazy+dog+123&number=7";
 
+  /** What a node does in the profile prod, when it joins others. */
+  private static final String WARM_UP = "-Dactormesh.warm-up=10s";
+
   private static final int FIRST_SECONDS = 10;
   private static final int USUAL_SECONDS = 30;
 
@@ -30,8 +33,12 @@ public final class ColdBenchmark {
     starts(starts);
     System.out.printf("%n%-28s %12s %12s %8s%n", "full load, requests/s", "first 10 s", "warm", "");
     fullLoad("bare Pekko HTTP", "bare", "/", warm);
-    fullLoad("ingress, same node", "local", "/pool", warm);
-    usualLoad();
+    fullLoad("mesh node, profile dev", "local", "/pool", warm);
+    fullLoad("mesh node, profile prod", "local", "/pool", warm, WARM_UP);
+    System.out.printf("%n%-28s %12s %12s%n", "400 requests/s, p99 in ms", "first 30 s", "later");
+    warmClient();
+    usualLoad("mesh node, profile dev");
+    usualLoad("mesh node, profile prod", WARM_UP);
     System.exit(0);
   }
 
@@ -60,8 +67,9 @@ public final class ColdBenchmark {
     return values.stream().sorted().toList().get(values.size() / 2);
   }
 
-  private static void fullLoad(String name, String kind, String path, int warm) throws Exception {
-    Backends.Running server = Backends.run(HttpServers.class, kind);
+  private static void fullLoad(String name, String kind, String path, int warm, String... jvm)
+      throws Exception {
+    Backends.Running server = run(HttpServers.class, List.of(jvm), kind);
     String url = "http://127.0.0.1:" + server.said().split(" ", -1)[0] + path + QUERY;
     double first = LoadTool.WRK.run(url, FIRST_SECONDS).requests() / FIRST_SECONDS;
     LoadTool.WRK.run(url, Math.max(1, warm - FIRST_SECONDS));
@@ -70,16 +78,29 @@ public final class ColdBenchmark {
     System.out.printf("%-28s %12.0f %12.0f %8s%n", name, first, later, text(first / later));
   }
 
-  private static void usualLoad() throws Exception {
-    Backends.Running server = Backends.run(HostileIngress.class);
+  private static void usualLoad(String name, String... jvm) throws Exception {
+    Backends.Running server = run(HostileIngress.class, List.of(jvm));
     int port = Integer.parseInt(server.said());
     double first = NormalLoad.run(port, USUAL_SECONDS).keptMillis();
     NormalLoad.run(port, USUAL_SECONDS);
     double later = NormalLoad.run(port, USUAL_SECONDS).keptMillis();
     end(server);
-    System.out.printf("%n%-28s %12s %12s%n", "400 requests/s, p99 in ms", "first 30 s", "later");
     System.out.printf(
-        Locale.ROOT, "%-28s %12.2f %12.2f %8s%n", "ingress", first, later, text(first / later));
+        Locale.ROOT, "%-28s %12.2f %12.2f %8s%n", name, first, later, text(first / later));
+  }
+
+  /** Lets this JVM load and compile what sends requests, which the first ones would wait for. */
+  private static void warmClient() throws Exception {
+    Backends.Running server = run(HostileIngress.class, List.of());
+    NormalLoad.run(Integer.parseInt(server.said()), FIRST_SECONDS);
+    end(server);
+  }
+
+  private static Backends.Running run(Class<?> main, List<String> jvm, String... arguments)
+      throws Exception {
+    List<String> options = new ArrayList<>(List.of("-Xms512m", "-Xmx512m"));
+    options.addAll(jvm);
+    return Backends.run(options, main, arguments);
   }
 
   private static void end(Backends.Running server) throws InterruptedException {

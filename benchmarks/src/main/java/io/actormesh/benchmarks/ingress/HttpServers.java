@@ -90,7 +90,11 @@ public final class HttpServers {
   /** A Pekko cluster of one node with an HTTP server, ready when it is up. */
   private static String cluster() throws Exception {
     ActorSystem<Void> system =
-        ActorSystem.create(Behaviors.empty(), "raw", BenchConfig.pekko(0, 0));
+        ActorSystem.create(
+            Behaviors.empty(),
+            "raw",
+            ConfigFactory.parseString("pekko.cluster.seed-nodes = []")
+                .withFallback(BenchConfig.pekko(0, 0)));
     Cluster cluster = Cluster.get(system);
     CompletableFuture<Object> up = new CompletableFuture<>();
     org.apache.pekko.cluster.Cluster.get(system.classicSystem())

@@ -16,6 +16,7 @@ import java.util.Set;
  */
 public record NodeSettings(
     Profile profile,
+    Duration warmUp,
     Node node,
     Cluster cluster,
     Link link,

@@ -18,6 +18,8 @@ final class NodeSettingsReader {
 
   private static final int MAX_PORT = 65_535;
 
+  private static final Duration WARM_UP = Duration.ofSeconds(10);
+
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
 
@@ -57,6 +59,7 @@ final class NodeSettingsReader {
     CertificateKeys certificates = CertificateKeys.of(root.section("ingress").section("tls"));
     return new NodeSettings(
         profile,
+        warmUp(profile),
         node,
         members,
         link(root.section("link")),
@@ -68,6 +71,13 @@ final class NodeSettingsReader {
         ObservabilityKeys.tracing(root.section("tracing")),
         tls(cluster.section("tls")),
         StateKeys.read(root.section("state"), profile, node, members));
+  }
+
+  private Duration warmUp(NodeSettings.Profile profile) {
+    if (root.blank("warm-up")) {
+      return profile == NodeSettings.Profile.PROD ? WARM_UP : Duration.ZERO;
+    }
+    return root.duration("warm-up", Duration.ZERO, seconds(60));
   }
 
   private static NodeSettings.KeptPolicies policies(

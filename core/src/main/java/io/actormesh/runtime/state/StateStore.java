@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state;
 
 import com.typesafe.config.Config;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -27,11 +28,12 @@ public interface StateStore {
   void prepare(StateSettings settings);
 
   /**
-   * Uses the store once as actors do, so that the first of them need not wait until it is loaded.
+   * Uses the store as actors do, so that the first of them need not wait until it is loaded.
    *
+   * @param time how long that may be repeated, so that its code is compiled
    * @return completes when that is done, or has failed
    */
-  CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings);
+  CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings, Duration time);
 
   /** Where the store keeps reminders. Opens no connection before it is used. */
   ReminderStore reminders(StateSettings settings);

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallerBytes;
+import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.RemainingQuota;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** The ingress's access to services; a fake in tests. */
 @FunctionalInterface
 public interface CallGateway {
+
+  /** Calls through the clients of a node. */
+  static CallGateway of(Clients clients) {
+    return new ClientGateway(clients);
+  }
 
   /**
    * Calls an operation. Must not block.

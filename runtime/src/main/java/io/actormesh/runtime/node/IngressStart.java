@@ -1,13 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.admin.AdminAccess;
-import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.CallerBytes;
-import io.actormesh.runtime.client.Clients;
-import io.actormesh.runtime.client.RemainingQuota;
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.CallGateway;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -23,14 +17,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
-import org.jspecify.annotations.Nullable;
 
 /** Starts the ingress. */
 final class IngressStart {
@@ -43,7 +35,7 @@ final class IngressStart {
         new IngressWiring(
             node.loops(),
             node.name(),
-            new ClientGateway(node.clients()),
+            CallGateway.of(node.clients()),
             IngressObserver.into(node.metrics()),
             node.ticker(),
             InstantSource.system(),
@@ -52,9 +44,12 @@ final class IngressStart {
             service -> plan.policies().of(service).current().traffic().session(),
             explains(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.ticker()));
-    IngressSettings settings = IngressSettings.of(plan.settings(), longest(plan));
-    return Ingress.start(node.system(), settings, plan.exposed(), wiring)
+    return Ingress.start(node.system(), settings(plan), plan.exposed(), wiring)
         .thenApply(OpenIngress::new);
+  }
+
+  static IngressSettings settings(NodePlan plan) {
+    return IngressSettings.of(plan.settings(), longest(plan));
   }
 
   /** Where requests go shows how the mesh is built: that is for admins, except in {@code dev}. */
@@ -111,36 +106,6 @@ final class IngressStart {
     @Override
     public CompletionStage<Done> terminate(Duration hardDeadline) {
       return ingress.terminate(hardDeadline);
-    }
-  }
-
-  /** Calls go the same way as those of actors. */
-  private record ClientGateway(Clients clients) implements CallGateway {
-    @Override
-    public <C> CompletionStage<Object> call(
-        ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
-      return clients.client(contract).call(operation, message, options);
-    }
-
-    @Override
-    public Priority priority(String service, String operation, CallOptions options) {
-      return clients.priority(service, operation, options);
-    }
-
-    @Override
-    public @Nullable RemainingQuota allowance(String service, int flow) {
-      return clients.allowance(service, flow);
-    }
-
-    @Override
-    public @Nullable CallerBytes bytes(String service, int flow) {
-      return clients.bytes(service, flow);
-    }
-
-    @Override
-    public <C> Map<String, Object> explain(
-        ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
-      return clients.client(contract).explain(operation, message, options).toMap();
     }
   }
 }

@@ -170,13 +170,15 @@ final class KeyedServices {
   private synchronized CompletionStage<Done> warmUp() {
     CompletionStage<Done> present = warm;
     if (present == null) {
+      Duration time = plan.settings().warmUp();
       present =
           plan.state()
               .store()
-              .map(store -> store.warmUp(system, plan.settings().state()))
+              .map(store -> store.warmUp(system, plan.settings().state(), time))
               .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()))
               .toCompletableFuture()
-              .completeOnTimeout(Done.getInstance(), PLACED.toMillis(), TimeUnit.MILLISECONDS);
+              .completeOnTimeout(
+                  Done.getInstance(), PLACED.plus(time).toMillis(), TimeUnit.MILLISECONDS);
       warm = present;
     }
     return present;

@@ -19,6 +19,7 @@ import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.vitals.NodeVitals;
+import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Instant;
 import java.util.List;
@@ -178,6 +179,12 @@ final class NodeParts {
 
   Clients clients() {
     return services.clients();
+  }
+
+  /** The parts that the requests of the warm-up pass. */
+  WarmUp.Node warmUp() {
+    return new WarmUp.Node(
+        node.actors(), node.loops(), node.dispatchers(), node.streams(), services.environment());
   }
 
   NodeVitals vitals() {

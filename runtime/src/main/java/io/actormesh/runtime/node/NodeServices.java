@@ -22,6 +22,7 @@ final class NodeServices {
 
   private final QuotaNode quotas;
   private final OwnGroups groups;
+  private final ClientEnvironment environment;
   private final Clients clients;
   private final NodeVitals vitals;
   private final Externals externals;
@@ -35,11 +36,8 @@ final class NodeServices {
       NodePlan plan, NodeSystem node, NodeNetwork network, NodeState state, StartedParts started) {
     this.quotas = new QuotaNode(node.id().address(), node.ticker().nowNanos());
     this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
-    this.clients =
-        started.add(
-            "clients",
-            new Clients(environment(plan, node, network, quotas, groups)),
-            Clients::close);
+    this.environment = environment(plan, node, network, quotas, groups);
+    this.clients = started.add("clients", new Clients(environment), Clients::close);
     this.vitals =
         started.add(
             "vitals",
@@ -139,6 +137,11 @@ final class NodeServices {
   /** Whether this node belongs to a group that policies name. */
   OwnGroups groups() {
     return groups;
+  }
+
+  /** What clients are made with. */
+  ClientEnvironment environment() {
+    return environment;
   }
 
   Clients clients() {

@@ -1,15 +1,21 @@
 package io.actormesh.runtime.node;
 
+import static io.actormesh.membership.NodeState.READY;
+
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.Registry;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.evidence.EvidenceExchange;
+import io.actormesh.runtime.node.StartedParts.Turn;
 import io.actormesh.runtime.observe.HostMetrics;
 import io.actormesh.runtime.quota.QuotaExchange;
+import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +34,9 @@ final class NodeStart {
 
   /** Opening a port takes no time, so that a library which never answers has failed. */
   private static final Duration OPENING = Duration.ofSeconds(60);
+
+  /** With no other node to answer, slow answers are better than none. */
+  private static final Duration WARM_UP_ALONE = Duration.ofSeconds(3);
 
   private final NodeAssembly assembly;
   private final NodeParts node;
@@ -85,6 +94,7 @@ final class NodeStart {
     node.plan().warnings().forEach(warning -> LOG.warn("{}", warning));
     assembly.lifecycle().install();
     connect();
+    Supplier<CompletionStage<Done>> warm = warmUp();
     // Probes are answered while the node is still joining.
     return soon(step("open the admin port", assembly.admin()::open))
         .thenCompose(open -> step("join the mesh", this::join))
@@ -94,6 +104,7 @@ final class NodeStart {
         // Once a node has started, the state of its services is what their checks say.
         .thenCompose(hosted -> step("check its services' health", node.health()::answered))
         .thenCompose(checked -> soon(step("open the HTTP port", this::openIngress)))
+        .thenCompose(open -> step("warm up", warm))
         .thenCompose(open -> step("announce that it is ready", this::publishReady))
         .thenApply(confirmed -> becomeReady());
   }
@@ -109,6 +120,37 @@ final class NodeStart {
         .thenApply(Function.identity())
         .toCompletableFuture()
         .orTimeout(OPENING.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  /** Begins beside all other steps, as it takes longer; returns the step that waits for its end. */
+  private Supplier<CompletionStage<Done>> warmUp() {
+    Duration time = node.settings().warmUp();
+    if (time.isZero()) {
+      return () -> CompletableFuture.completedFuture(Done.getInstance());
+    }
+    boolean ingress = node.settings().ingress().port().isPresent();
+    WarmUp warmUp =
+        parts.add(
+            "warm-up",
+            Turn.CALLER,
+            WarmUp.start(
+                node.warmUp(), time, ingress ? () -> IngressStart.settings(node.plan()) : null),
+            WarmUp::stop);
+    return () -> {
+      if (node.plan().application().getString("actormesh.warm-up").isBlank() && awaited()) {
+        warmUp.shorten(WARM_UP_ALONE);
+      }
+      return warmUp.whenDone();
+    };
+  }
+
+  /** Whether no other node is ready, or none serves one of the services of this one. */
+  private boolean awaited() {
+    RegistrySnapshot mesh = node.membership().registry().snapshot();
+    return mesh.entries().values().stream().noneMatch(entry -> entry.state() == READY)
+        || node.plan().hostings().stream()
+            .map(hosting -> mesh.instances(hosting.contract().name()))
+            .anyMatch(instances -> instances.stream().noneMatch(ServiceInstance::selectable));
   }
 
   private CompletionStage<MembershipView> join() {

@@ -33,6 +33,8 @@ final class StartedParts {
 
   /** When a part ends, and how long the others wait for it. */
   enum Turn {
+    /** Sends requests, which need all other parts to be answered. */
+    CALLER(2),
     /** Watches threads: a pool that is asked to run something while it ends may begin anew. */
     WATCH(1),
     /** Its actors use all other parts. Pekko ends it in less than a second, or never. */

@@ -10,11 +10,11 @@ import io.actormesh.runtime.contract.ServiceContract;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +30,7 @@ class FailedStartTest {
             cluster.profile = fast
             ingress.access-log.enabled = on
             drain.quiet-period = 0 s
+            warm-up = 50 ms
           }
           """);
 
@@ -96,7 +97,8 @@ class FailedStartTest {
 
   @Test
   void allStepsAreTried() {
-    assertThat(STEPS).contains("actor system", "access log", "join the mesh", "open the HTTP port");
+    assertThat(STEPS)
+        .contains("actor system", "access log", "warm-up", "join the mesh", "open the HTTP port");
   }
 
   private static MeshNodeBuilder node() {
@@ -138,15 +140,13 @@ class FailedStartTest {
     }
   }
 
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    List<Integer> free = sockets.stream().map(ServerSocket::getLocalPort).toList();
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return free;
+  /** Below the range of ephemeral ports, from which tests that run in parallel get theirs. */
+  private static List<Integer> freePorts(int count) {
+    int first = 20_000 + (int) (ProcessHandle.current().pid() % 1_000) * 10;
+    return IntStream.range(first, 32_000)
+        .filter(FailedStartTest::isFree)
+        .limit(count)
+        .boxed()
+        .toList();
   }
 }

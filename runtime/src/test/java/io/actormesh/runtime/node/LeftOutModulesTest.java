@@ -47,6 +47,7 @@ class LeftOutModulesTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
+                "-Dactormesh.warm-up=50ms",
                 "-cp",
                 classPath,
                 SmallestNode.class.getName())

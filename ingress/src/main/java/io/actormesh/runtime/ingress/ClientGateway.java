@@ -1,0 +1,43 @@
+package io.actormesh.runtime.ingress;
+
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.CallerBytes;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.RemainingQuota;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Calls go the same way as those of actors. */
+record ClientGateway(Clients clients) implements CallGateway {
+
+  @Override
+  public <C> CompletionStage<Object> call(
+      ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
+    return clients.client(contract).call(operation, message, options);
+  }
+
+  @Override
+  public Priority priority(String service, String operation, CallOptions options) {
+    return clients.priority(service, operation, options);
+  }
+
+  @Override
+  public @Nullable RemainingQuota allowance(String service, int flow) {
+    return clients.allowance(service, flow);
+  }
+
+  @Override
+  public @Nullable CallerBytes bytes(String service, int flow) {
+    return clients.bytes(service, flow);
+  }
+
+  @Override
+  public <C> Map<String, Object> explain(
+      ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
+    return clients.client(contract).explain(operation, message, options).toMap();
+  }
+}

@@ -1,0 +1,84 @@
+package io.actormesh.runtime.warmup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * One HTTP connection to a {@link LoopbackIngress}. A plain socket: the JDK's clients would take
+ * much of the processor time, and of the compiler's, that the warm-up is for.
+ */
+final class LoopbackClient implements Requester {
+
+  private static final int TIMEOUT_MILLIS = 10_000;
+  private static final String OK = "HTTP/1.1 200";
+
+  /** Code that is compiled while no connection begins or ends is discarded when one does. */
+  private static final int REQUESTS_PER_CONNECTION = 200;
+
+  private static final List<byte[]> REQUESTS =
+      List.of(
+          request(
+              "GET /find?name=Warm+up+with+a+name+that+is+longer+than+32+bytes&count=1", "", ""),
+          request("GET /find/Warm-up_1?count=1000", "Accept: */*\r\nUser-Agent: actormesh\r\n", ""),
+          request(
+              "POST /" + EchoService.CONTRACT.name() + "/echo",
+              "Accept-Encoding: identity\r\nContent-Type: application/json\r\nContent-Length: "
+                  + EchoService.JSON.length()
+                  + "\r\n",
+              EchoService.JSON));
+
+  private final int port;
+  private final byte[] buffer = new byte[1024];
+  private Socket socket = new Socket(Proxy.NO_PROXY);
+  private int sent;
+
+  LoopbackClient(int port) {
+    this.port = port;
+  }
+
+  private static byte[] request(String line, String headers, String body) {
+    return (line + " HTTP/1.1\r\nHost: " + LoopbackMesh.HOST + "\r\n" + headers + "\r\n" + body)
+        .getBytes(ISO_8859_1);
+  }
+
+  @Override
+  public Callable<?> send() throws IOException {
+    if (sent % REQUESTS_PER_CONNECTION == 0) {
+      socket.close();
+      socket = new Socket(Proxy.NO_PROXY);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      InetAddress host = InetAddress.getAllByName(LoopbackMesh.HOST)[0];
+      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+    }
+    socket.getOutputStream().write(REQUESTS.get(sent++ % REQUESTS.size()));
+    return this::response;
+  }
+
+  private String response() throws IOException {
+    String response = "";
+    while (!response.endsWith(EchoService.JSON_END)) {
+      int length = socket.getInputStream().read(buffer);
+      if (length < 0) {
+        throw new EOFException("The ingress closed the connection after '" + response + "'");
+      }
+      response = response.concat(new String(buffer, 0, length, ISO_8859_1));
+      if (response.length() >= OK.length() && !response.startsWith(OK)) {
+        throw new IOException("The ingress answered " + response);
+      }
+    }
+    return response;
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

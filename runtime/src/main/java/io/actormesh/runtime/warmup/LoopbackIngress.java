@@ -1,0 +1,87 @@
+package io.actormesh.runtime.warmup;
+
+import io.actormesh.runtime.client.ClientEnvironment;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.CallGateway;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.Ingress;
+import io.actormesh.runtime.ingress.IngressObserver;
+import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.ingress.connection.ConnectionLimits;
+import io.actormesh.runtime.policy.SessionPolicy;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** An ingress on loopback before {@link EchoService}. */
+final class LoopbackIngress {
+
+  /** Few, as the node warns if it may not open as many files. */
+  private static final int MAX_CONNECTIONS = 32;
+
+  private final Ingress ingress;
+
+  private LoopbackIngress(Ingress ingress) {
+    this.ingress = ingress;
+  }
+
+  /**
+   * Opens it on a free port.
+   *
+   * @param settings those of the node, whose certificates and access rules are left out
+   */
+  static CompletionStage<LoopbackIngress> open(
+      WarmUp.Node node, IngressSettings settings, LoopbackMesh mesh) {
+    ClientEnvironment.Node own = node.clients().node();
+    IngressWiring wiring =
+        new IngressWiring(
+            node.loops(),
+            own.name(),
+            CallGateway.of(mesh.clients()),
+            IngressObserver.into(mesh.metrics()),
+            own.ticker(),
+            InstantSource.system(),
+            own.random(),
+            Set::of,
+            service -> SessionPolicy.NONE,
+            shown -> CompletableFuture.completedStage(false),
+            null);
+    IngressSettings open =
+        new IngressSettings(
+            new IngressSettings.Listener(
+                LoopbackMesh.HOST, 0, settings.listener().http2(), Optional.empty()),
+            settings.requests(),
+            new ConnectionLimits(
+                MAX_CONNECTIONS,
+                settings.connections().headTimeout(),
+                settings.connections().idleTimeout(),
+                settings.connections().minReadRate()),
+            settings.drain(),
+            settings.stream(),
+            IngressSecurity.OFF,
+            settings.api(),
+            settings.compression());
+    ExposedService<?> echo =
+        ExposedService.of(
+            EchoService.CONTRACT,
+            http ->
+                http.get("/find", EchoService.Find.class)
+                    .get("/find/{name}", EchoService.Find.class));
+    return Ingress.start(node.system(), open, List.of(echo), wiring)
+        .thenApply(LoopbackIngress::new);
+  }
+
+  /** One more client, with a connection of its own. */
+  Requester client() {
+    return new LoopbackClient(ingress.port());
+  }
+
+  CompletionStage<?> close() {
+    return ingress.terminate(Duration.ZERO);
+  }
+}

@@ -1,0 +1,164 @@
+package io.actormesh.runtime.warmup;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.InstanceEntry;
+import io.actormesh.membership.InstanceState;
+import io.actormesh.membership.NodeDescriptor;
+import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.NodeState;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceEntry;
+import io.actormesh.router.balance.Balancers;
+import io.actormesh.router.cluster.EndpointDirectory;
+import io.actormesh.router.resilience.EjectionListener;
+import io.actormesh.router.resilience.OutlierDetector;
+import io.actormesh.runtime.client.ClientEnvironment;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.host.HostStreams;
+import io.actormesh.runtime.link.LinkEnvironment;
+import io.actormesh.runtime.link.LinkObserver;
+import io.actormesh.runtime.link.LinkPeer;
+import io.actormesh.runtime.link.LinkSettings;
+import io.actormesh.runtime.link.LocalLink;
+import io.actormesh.runtime.link.MembershipGate;
+import io.actormesh.runtime.link.NettyLinkTransport;
+import io.actormesh.runtime.observe.HostMetrics;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.tap.CallTap;
+import io.actormesh.runtime.telemetry.CallMetrics;
+import io.actormesh.runtime.telemetry.TelemetrySettings;
+import io.actormesh.throttle.quota.QuotaNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A caller and a node that hosts {@link EchoService}, both in this process, with a link over
+ * loopback between them. Other nodes and the metrics of this one do not show them.
+ */
+final class LoopbackMesh {
+
+  static final String HOST = "127.0.0.1";
+
+  private static final NodeId CALLER = new NodeId(HOST + ":1", 1);
+  private static final NodeId CALLED = new NodeId(HOST + ":2", 1);
+  private static final Duration READER = Duration.ofSeconds(1);
+
+  private final CallMetrics metrics;
+  private final Host host;
+  private final NettyLinkTransport transport;
+  private final Clients clients;
+
+  /** Listens on a free port. */
+  LoopbackMesh(WarmUp.Node node) {
+    ClientEnvironment own = node.clients();
+    // Without system properties, which may name groups of the application's configuration.
+    ConfiguredPolicies policies =
+        ConfiguredPolicies.load(
+            ConfigFactory.defaultReferenceUnresolved(LoopbackMesh.class.getClassLoader())
+                .resolve());
+    this.metrics = new CallMetrics(own.node().ticker(), TelemetrySettings.DEFAULTS);
+    this.host =
+        new Host(
+            node.system(),
+            own.node().ticker(),
+            policies,
+            node.dispatchers(),
+            new HostMetrics(metrics),
+            new HostStreams(node.streams(), READER, Duration.ZERO));
+    this.transport =
+        NettyLinkTransport.start(
+            LinkSettings.of("warm-up", () -> peer(0), HOST),
+            new LinkEnvironment(
+                node.loops(),
+                own.node().ticker(),
+                own.node().random(),
+                (peer, before, now, why) -> {},
+                LinkObserver.NONE),
+            (address, incarnation) -> MembershipGate.Standing.KNOWN,
+            host);
+    EndpointDirectory endpoints =
+        new EndpointDirectory(
+            registry(),
+            new Balancers(own.node().random()),
+            service -> new OutlierDetector(own.node().random(), EjectionListener.NONE),
+            service -> policies.of(service).current().route(policies.groups()),
+            own.node().ticker()::nowNanos);
+    LinkPeer called = peer(transport.boundPort());
+    // In turn, as code is compiled for the cases that it has seen.
+    LocalLink local = new LocalLink(host, own.node().ticker());
+    AtomicInteger calls = new AtomicInteger();
+    this.clients =
+        new Clients(
+            new ClientEnvironment(
+                own.node(),
+                new ClientEnvironment.Routing(
+                    endpoints::route,
+                    endpoint -> calls.getAndIncrement() % 2 == 0 ? transport.to(called) : local,
+                    policies,
+                    new QuotaNode(CALLER.address(), own.node().ticker().nowNanos())),
+                own.encoding(),
+                own.futures(),
+                new ClientEnvironment.Observation(
+                    metrics,
+                    own.observation().contextOf(),
+                    host.trail(),
+                    new CallTap(() -> 0, false),
+                    null)));
+  }
+
+  private static LinkPeer peer(int port) {
+    return new LinkPeer("warm-up", CALLED.address(), CALLED.incarnation(), HOST, port);
+  }
+
+  private static RegistrySnapshot registry() {
+    String service = EchoService.CONTRACT.name();
+    InstanceEntry instance = new InstanceEntry(0, InstanceState.READY, 1);
+    return RegistrySnapshot.of(
+        1,
+        CALLER,
+        Map.of(
+            CALLER,
+            entry(CALLER, Map.of()),
+            CALLED,
+            entry(
+                CALLED, Map.of(service, new ServiceEntry(service, "", List.of(instance), false)))),
+        Set.of(),
+        Set.of());
+  }
+
+  private static NodeEntry entry(NodeId id, Map<String, ServiceEntry> services) {
+    NodeDescriptor node = new NodeDescriptor(id, id.address(), "", "", Map.of(), HOST, 0, 0, 0);
+    return new NodeEntry(node, NodeState.READY, 1, services);
+  }
+
+  /** Completes when the service takes calls. */
+  CompletionStage<?> serve() {
+    return host.host(EchoService.CONTRACT, EchoService::create);
+  }
+
+  CallMetrics metrics() {
+    return metrics;
+  }
+
+  Clients clients() {
+    return clients;
+  }
+
+  /** Ends all of it; takes some milliseconds. */
+  CompletionStage<?> close() {
+    clients.close();
+    return host.drain(Duration.ZERO)
+        .thenCompose(drained -> transport.close(Duration.ZERO))
+        .whenComplete(
+            (closed, failure) -> {
+              host.close();
+              metrics.close();
+            });
+  }
+}

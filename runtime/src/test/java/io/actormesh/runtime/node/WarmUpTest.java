@@ -1,0 +1,114 @@
+package io.actormesh.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.warmup.WarmUp;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** A node that serves requests of its own before it is ready. */
+class WarmUpTest {
+
+  private static final Logger LOG = (Logger) LoggerFactory.getLogger(WarmUp.class);
+
+  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+  @BeforeEach
+  void listen() {
+    lines.start();
+    LOG.addAppender(lines);
+  }
+
+  @AfterEach
+  void stop() {
+    LOG.detachAppender(lines);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", ""})
+  void aNodeThatIsReadyHasServedRequestsOfItsOwnAndShowsNothingOfThem(String httpPort)
+      throws Exception {
+    try (MeshNode node =
+        MeshNode.builder()
+            .config(ConfigFactory.parseString("actormesh.warm-up = 200 ms"))
+            .environment(
+                Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", httpPort, "MESH_ADMIN_PORT", "0"))
+            .host(Greeter.CONTRACT, Greeter::create)
+            .start()) {
+      List<ILoggingEvent> said = List.copyOf(lines.list);
+      assertThat(said).singleElement().asString().contains("Warmed up");
+      assertThat((int) said.get(0).getArgumentArray()[0]).isPositive();
+
+      for (String page : List.of("metrics", "mesh/v1/services", "mesh/v1/traffic")) {
+        assertThat(page(node, page)).contains("greeter").doesNotContain("warm-up");
+      }
+    }
+  }
+
+  @Test
+  void aWarmUpThatFailsIsAWarningAndNotTheEndOfTheStart() throws Exception {
+    Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
+    StartedParts started = new StartedParts(part -> {});
+    NodePlan plan =
+        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+    try {
+      WarmUp.start(
+              new NodeParts(plan, started).warmUp(),
+              Duration.ofSeconds(1),
+              () -> {
+                throw new NoClassDefFoundError("com/acme/Http");
+              })
+          .whenDone()
+          .toCompletableFuture()
+          .get(30, TimeUnit.SECONDS);
+    } finally {
+      started.end().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    }
+    assertThat(lines.list)
+        .singleElement()
+        .asString()
+        .contains("WARN", "failed after 0 requests", "may be slow");
+  }
+
+  @Test
+  void aWarmUpThatIsShortenedEndsLongBeforeItsTime() throws Exception {
+    Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
+    StartedParts started = new StartedParts(part -> {});
+    NodePlan plan =
+        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+    try {
+      WarmUp warmUp =
+          WarmUp.start(new NodeParts(plan, started).warmUp(), Duration.ofHours(1), null);
+
+      warmUp.shorten(Duration.ofMillis(100));
+
+      warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    } finally {
+      started.end().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    }
+    assertThat(lines.list).singleElement().asString().contains("Warmed up");
+  }
+
+  private static String page(MeshNode node, String path) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + node.adminPort() + "/" + path);
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+        .body();
+  }
+}
