@@ -31,6 +31,7 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
   private static final String ALONE = ";alone";
 
   private static final Pattern TEXT = Pattern.compile("([^;]+);(\\d{1,4});([0-9,-]*)(;.*)?");
+  private static final Pattern RANGE = Pattern.compile("\\d{1,4}(-\\d{1,4})?");
 
   /** The partition of a key. */
   public static int of(String key, int partitions) {
@@ -90,7 +91,7 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
     int partitions = Integer.parseInt(matcher.group(2));
     BitSet held = new BitSet(partitions);
     for (String range : matcher.group(3).split(",", -1)) {
-      if (!range.matches("\\d{1,4}(-\\d{1,4})?")) {
+      if (!RANGE.matcher(range).matches()) {
         continue;
       }
       int dash = range.indexOf('-');

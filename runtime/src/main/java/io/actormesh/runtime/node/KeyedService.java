@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
@@ -69,6 +70,13 @@ final class KeyedService {
 
   CompletionStage<Done> release(int partition) {
     CompletionStage<Done> released = place.release(partition, patience.get());
+    ActorRef shards = region;
+    // Not when the region ends: with no node to take the partition, it would wait for one.
+    if (shards != null && !moved.isDone()) {
+      // Sharding keeps it until the partition is free, and begins it elsewhere at once; other nodes
+      // would ask for that only when they have heard that it is nowhere.
+      shards.tell(new PartitionPlace.Start(partition), ActorRef.noSender());
+    }
     changed.run();
     return released;
   }
@@ -89,8 +97,8 @@ final class KeyedService {
    * @param news whether only those are of interest that have become missing since the last look
    */
   void startMissing(RegistrySnapshot snapshot, boolean news) {
-    BitSet now = missing(snapshot);
-    if (leaving && now.isEmpty()) {
+    BitSet now = missing(snapshot, leaving);
+    if (leaving && (now.isEmpty() || !takenElsewhere(snapshot))) {
       moved.complete(Done.getInstance());
     }
     ActorRef shards = region;
@@ -110,12 +118,17 @@ final class KeyedService {
             partition -> shards.tell(new PartitionPlace.Start(partition), ActorRef.noSender()));
   }
 
-  /** The partitions that no node has, or none but this one if it leaves. */
-  private BitSet missing(RegistrySnapshot snapshot) {
+  /** How many partitions no node has. */
+  int unserved(RegistrySnapshot snapshot) {
+    return missing(snapshot, false).cardinality();
+  }
+
+  /** The partitions that no node has, or no other one. */
+  private BitSet missing(RegistrySnapshot snapshot, boolean elsewhere) {
     BitSet now = new BitSet();
     now.set(0, place.partitions().partitions());
     for (ServiceInstance instance : snapshot.instances(name)) {
-      if (!leaving || !instance.nodeId().equals(snapshot.self())) {
+      if (!elsewhere || !instance.nodeId().equals(snapshot.self())) {
         String label = instance.instance().labels().getOrDefault(HeldPartitions.LABEL, "");
         HeldPartitions.parse(label).ifPresent(held -> now.andNot(held.held()));
       }
@@ -128,24 +141,32 @@ final class KeyedService {
     return complete;
   }
 
+  /** Whether another node may have keys of the service and is not on its way out itself. */
+  private boolean takenElsewhere(RegistrySnapshot snapshot) {
+    return snapshot.instances(name).stream()
+        .anyMatch(one -> one.selectable() && !one.nodeId().equals(snapshot.self()));
+  }
+
   /**
    * Completes when other nodes have all partitions, which {@link PartitionAllocation} moves while
-   * this one drains. It may be the one that decides who gets them, so it must not leave before.
+   * this one drains, or when none is left to take them. This node may be the one that decides who
+   * gets them, so it must not leave before.
    */
-  CompletionStage<Done> handOver() {
+  CompletionStage<Done> handOver(RegistrySnapshot snapshot, Duration within) {
     leaving = true;
     ActorRef shards = region;
-    if (shards == null) {
-      return CompletableFuture.completedFuture(Done.getInstance());
-    }
-    if (places.isEmpty()) {
+    if (shards == null || places.isEmpty() || !takenElsewhere(snapshot)) {
       moved.complete(Done.getInstance());
     }
-    // A region that ends without a word holds up all moves until it is known to be gone.
-    return moved.thenApply(
-        done -> {
-          shards.tell(ShardRegion.gracefulShutdownInstance(), ActorRef.noSender());
-          return done;
-        });
+    return moved
+        .completeOnTimeout(Done.getInstance(), within.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(
+            done -> {
+              // A region that ends without a word holds up all moves until it is known to be gone.
+              if (shards != null && places.isEmpty()) {
+                shards.tell(ShardRegion.gracefulShutdownInstance(), ActorRef.noSender());
+              }
+              return done;
+            });
   }
 }

@@ -1,12 +1,16 @@
 package io.actormesh.runtime.node;
 
+import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.Right;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.KeyedPlace;
 import io.actormesh.runtime.host.KeyedSettings;
@@ -63,13 +67,9 @@ final class KeyedServices {
       ConfigFactory.parseString(
           """
           retry-interval = 500ms
-          rebalance-interval = 250ms
           coordinator-failure-backoff = 100ms
           coordinator-state { write-majority-plus = 0, read-majority-plus = 0 }
-          least-shard-allocation-strategy {
-            rebalance-absolute-limit = 4
-            rebalance-relative-limit = 0.2
-          }
+          least-shard-allocation-strategy.rebalance-relative-limit = 0.2
           """);
 
   private final ActorSystem<Void> system;
@@ -196,8 +196,14 @@ final class KeyedServices {
   /** Waits until Pekko has started its own actors. */
   private ActorRef shards(String name, KeyedService service) {
     Config sharding = system.settings().config().getConfig("pekko.cluster.sharding");
+    MoveLimit limit = new MoveLimit(settings().partitions(), plan.settings().drain().patience());
+    Config pace =
+        PACE.withValue("rebalance-interval", fromAnyRef(PartitionAllocation.LOOK))
+            .withValue(
+                "least-shard-allocation-strategy.rebalance-absolute-limit",
+                fromAnyRef(limit.usual()));
     ClusterShardingSettings settings =
-        ClusterShardingSettings.create(PACE.withFallback(sharding))
+        ClusterShardingSettings.create(pace.withFallback(sharding))
             .withRole(role(name))
             .withNoPassivationStrategy();
     if (lease.endsInTime()) {
@@ -215,12 +221,17 @@ final class KeyedServices {
         Adapter.props(() -> PartitionPlace.create(service)).withDispatcher(DISPATCHER),
         settings,
         new Partitions(),
-        new PartitionAllocation(sharded.defaultShardAllocationStrategy(settings), this::leaves),
+        new PartitionAllocation(
+            sharded.defaultShardAllocationStrategy(settings),
+            limit,
+            this::state,
+            () -> service.unserved(membership.registry().snapshot()),
+            Ticker.system()),
         PartitionPlace.Stop.NOW);
   }
 
-  /** Whether the node of a shard region drains. */
-  private boolean leaves(ActorRef region) {
+  /** That of the node of a shard region. */
+  private NodeState state(ActorRef region) {
     Address address = region.path().address();
     RegistrySnapshot snapshot = membership.registry().snapshot();
     String node =
@@ -228,8 +239,10 @@ final class KeyedServices {
             ? snapshot.self().address()
             : address.host().get() + ":" + address.port().get();
     return snapshot.entries().values().stream()
-        .anyMatch(
-            entry -> entry.state() == NodeState.DRAINING && entry.id().address().equals(node));
+        .filter(entry -> entry.id().address().equals(node))
+        .map(NodeEntry::state)
+        .findAny()
+        .orElse(NodeState.STARTING);
   }
 
   /** To sharding a partition is a shard with a single entity. */
@@ -301,20 +314,11 @@ final class KeyedServices {
    * @return completes when they have them, or when the patience is over
    */
   CompletionStage<Done> handOver(Duration patience) {
-    CompletableFuture<?>[] moves =
-        services.entrySet().stream()
-            .filter(each -> elsewhere(each.getKey()))
-            .map(each -> each.getValue().handOver().toCompletableFuture())
-            .toArray(CompletableFuture[]::new);
-    return CompletableFuture.allOf(moves)
-        .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(over -> Done.getInstance());
-  }
-
-  /** Whether another node may have keys of the service and is not on its way out itself. */
-  private boolean elsewhere(String service) {
     RegistrySnapshot snapshot = membership.registry().snapshot();
-    return snapshot.instances(service).stream()
-        .anyMatch(one -> one.selectable() && !one.nodeId().equals(snapshot.self()));
+    CompletableFuture<?>[] moves =
+        services.values().stream()
+            .map(service -> service.handOver(snapshot, patience).toCompletableFuture())
+            .toArray(CompletableFuture[]::new);
+    return CompletableFuture.allOf(moves).thenApply(over -> Done.getInstance());
   }
 }

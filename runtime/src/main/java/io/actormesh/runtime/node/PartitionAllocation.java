@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.NodeState;
+import io.actormesh.runtime.call.Ticker;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,7 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ActorSystemDependentAllocationStrategy;
@@ -17,37 +21,53 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Decides on which node each partition of a keyed service is. One that drains gives its partitions
- * away a few at a time, so that each is somewhere again after some milliseconds: all at once would
- * wait for one another. Otherwise Pekko's own strategy evens the numbers out.
+ * Decides on which node each partition of a keyed service is. Those of a draining node go to the
+ * others in turn; otherwise Pekko's own strategy evens the numbers out. A move begins only when
+ * those before it are served again: sharding would let releases overtake allocations, and calls
+ * would wait for the whole series.
  */
 final class PartitionAllocation implements ActorSystemDependentAllocationStrategy {
 
-  /** How many partitions move at a time. */
-  static final int AT_ONCE = 4;
+  /** How often sharding asks which partitions are to move. */
+  static final Duration LOOK = Duration.ofMillis(50);
 
   /** Evening out is less urgent than leaving. */
-  private static final int LOOKS_PER_BALANCE = 4;
+  private static final int LOOKS_PER_BALANCE = 5;
 
   private final ShardAllocationStrategy balance;
-  private final Predicate<ActorRef> leaving;
+  private final MoveLimit limit;
+  private final Function<ActorRef, NodeState> state;
+  private final IntSupplier unserved;
+  private final Ticker ticker;
   private final Map<ActorRef, Long> turns = new HashMap<>();
   private long turn;
   private int looks;
+  private long noneLeavingNanos;
 
   /**
    * The strategy of one service.
    *
    * @param balance Pekko's own
-   * @param leaving whether the node of a shard region is on its way out
+   * @param state that of the node of a shard region
+   * @param unserved how many partitions callers find on no node
    */
-  PartitionAllocation(ShardAllocationStrategy balance, Predicate<ActorRef> leaving) {
+  PartitionAllocation(
+      ShardAllocationStrategy balance,
+      MoveLimit limit,
+      Function<ActorRef, NodeState> state,
+      IntSupplier unserved,
+      Ticker ticker) {
     this.balance = balance;
-    this.leaving = leaving;
+    this.limit = limit;
+    this.state = state;
+    this.unserved = unserved;
+    this.ticker = ticker;
+    this.noneLeavingNanos = ticker.nowNanos();
   }
 
   @Override
   public void start(ActorSystem system) {
+    noneLeavingNanos = ticker.nowNanos();
     if (balance instanceof ActorSystemDependentAllocationStrategy own) {
       own.start(system);
     }
@@ -58,8 +78,8 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
       ActorRef requester,
       String shard,
       scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> present) {
-    Set<ActorRef> staying = new HashSet<>(CollectionConverters.asJava(present).keySet());
-    staying.removeIf(leaving);
+    List<ActorRef> staying =
+        inState(NodeState.READY, CollectionConverters.asJava(present).keySet());
     if (staying.isEmpty() || staying.size() == present.size()) {
       return balance.allocateShard(requester, shard, present);
     }
@@ -71,25 +91,38 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
     return Future.successful(next);
   }
 
-  /** Which partitions are to move now; called a few times a second. */
+  private List<ActorRef> inState(NodeState wanted, Set<ActorRef> regions) {
+    return regions.stream().filter(region -> state.apply(region) == wanted).toList();
+  }
+
+  /** Which partitions are to move now. */
   @Override
   public Future<scala.collection.immutable.Set<String>> rebalance(
       scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> present,
       scala.collection.immutable.Set<String> moving) {
     Map<ActorRef, IndexedSeq<String>> regions = CollectionConverters.asJava(present);
-    List<ActorRef> left = regions.keySet().stream().filter(leaving).toList();
+    List<ActorRef> left = inState(NodeState.DRAINING, regions.keySet());
+    int ready = inState(NodeState.READY, regions.keySet()).size();
+    int unallocated =
+        limit.partitions() - regions.values().stream().mapToInt(IndexedSeq::size).sum();
+    int underWay = Math.max(moving.size() + unallocated, unserved.getAsInt());
     looks++;
     // The node that leaves may be the one that decides here: what moves then waits for its
     // successor.
-    if (left.isEmpty() && looks % LOOKS_PER_BALANCE == 0) {
-      return balance.rebalance(present, moving);
+    if (left.isEmpty()) {
+      noneLeavingNanos = ticker.nowNanos();
+      // Calls to the keys of a node that is not ready yet would wait until it is.
+      if (ready == regions.size() && underWay == 0 && looks % LOOKS_PER_BALANCE == 0) {
+        return balance.rebalance(present, moving);
+      }
     }
+    int most = limit.after(Duration.ofNanos(ticker.nowNanos() - noneLeavingNanos));
     Set<String> next = new HashSet<>();
-    if (left.size() < regions.size()) {
+    if (ready > 0) {
       left.stream()
           .flatMap(region -> CollectionConverters.asJava(regions.get(region)).stream())
           .filter(shard -> !moving.contains(shard))
-          .limit(Math.max(0, AT_ONCE - moving.size()))
+          .limit(Math.max(0, most - underWay))
           .forEach(next::add);
     }
     return Future.successful(
