@@ -3,14 +3,18 @@ package io.actormesh.state;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /** A cart whose events are kept: plain Pekko Persistence. */
 public final class Cart {
@@ -38,13 +42,30 @@ public final class Cart {
   private Cart() {}
 
   public static Behavior<Command> create(String cartId) {
-    return new Kept(cartId);
+    return logging(cartId, line -> {});
+  }
+
+  /** One that tells {@link CartLives} when it lives. */
+  static Behavior<Command> logging(String cartId, Consumer<String> log) {
+    return new Kept(cartId, log);
   }
 
   private static final class Kept extends EventSourcedBehavior<Command, Event, Contents> {
 
-    Kept(String cartId) {
+    private final Consumer<String> log;
+
+    Kept(String cartId, Consumer<String> log) {
       super(PersistenceId.of("cart", cartId));
+      this.log = log;
+    }
+
+    @Override
+    public SignalHandler<Contents> signalHandler() {
+      return newSignalHandlerBuilder()
+          .onSignal(
+              RecoveryCompleted.instance(), any -> CartLives.write(log, persistenceId().id(), true))
+          .onSignal(PostStop.instance(), any -> CartLives.write(log, persistenceId().id(), false))
+          .build();
     }
 
     @Override

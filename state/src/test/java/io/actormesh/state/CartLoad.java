@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.client.ServiceClient;
@@ -117,12 +118,14 @@ final class CartLoad {
     clock.shutdown();
     assertThat(clock.awaitTermination(10, SECONDS)).isTrue();
     CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).get(60, SECONDS);
+    Map<Integer, List<Added>> byCart = added.stream().collect(groupingBy(Added::cart));
     for (int cart = 0; cart < number; cart++) {
-      check(client, cart);
+      check(client, cart, byCart.getOrDefault(cart, List.of()));
     }
   }
 
-  private void check(ServiceClient<Cart.Command> client, int cart) throws Exception {
+  private void check(ServiceClient<Cart.Command> client, int cart, List<Added> own)
+      throws Exception {
     Contents contents =
         client
             .<Contents>ask(replyTo -> new Show(name + cart, replyTo))
@@ -130,15 +133,13 @@ final class CartLoad {
             .get(60, SECONDS);
     List<String> confirmed = new ArrayList<>();
     Set<String> asked = new HashSet<>();
-    added.stream()
-        .filter(one -> one.cart() == cart)
-        .forEach(
-            one -> {
-              asked.add(one.item());
-              if (!one.failed()) {
-                confirmed.add(one.item());
-              }
-            });
+    own.forEach(
+        one -> {
+          asked.add(one.item());
+          if (!one.failed()) {
+            confirmed.add(one.item());
+          }
+        });
     Map<String, Integer> items = contents.items();
     assertThat(confirmed).isSubsetOf(items.keySet());
     assertThat(items.values()).allMatch(count -> count == 1);

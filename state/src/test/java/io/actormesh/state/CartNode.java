@@ -18,7 +18,7 @@ public final class CartNode {
         .host(
             Cart.CONTRACT,
             Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
-            Cart::create)
+            cartId -> Cart.logging(cartId, System.out::println))
         .expose(Cart.CONTRACT);
   }
 }

@@ -10,6 +10,8 @@ import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,12 +32,14 @@ class CutOffCartsTest {
   private static final int CARTS = 40;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
+  private static final Queue<String> LOG = new ConcurrentLinkedQueue<>();
+
   @EachNode
   static void node(MeshNodeBuilder node) {
     node.host(
         Cart.CONTRACT,
         Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
-        Cart::create);
+        cartId -> Cart.logging(cartId, LOG::add));
   }
 
   private static void served(CartLoad load) {
@@ -67,5 +71,8 @@ class CutOffCartsTest {
 
     load.stopAndCheck();
     cutOff.stopAndCheck(nodes.get(0).client(Cart.CONTRACT));
+    Journal.assertOneWriterAtATime(
+        nodes.get(0).system().settings().config().getString("actormesh.state.url"), "");
+    new CartLives().of(String.join("\n", LOG)).assertOneAtATime();
   }
 }

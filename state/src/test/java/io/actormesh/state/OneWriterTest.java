@@ -36,19 +36,27 @@ class OneWriterTest {
       List<JvmNode> nodes =
           mesh.start(
               Stream.of("one", "two", "three").map(name -> node(mesh, name, database)).toList());
-      MeshNode driver = driver(mesh);
+      MeshNode driver = driver(mesh, "fast");
       try {
         CartLoad load = new CartLoad(driver.client(Cart.CONTRACT), "c", CARTS, 100);
         served(load, System.nanoTime());
 
         replace(mesh, nodes.get(0), database, load);
-        pause(nodes.get(1), load);
+        long stoppedMillis = pause(nodes.get(1), load);
         long killed = System.nanoTime();
         nodes.get(2).kill9();
+        long killedMillis = System.currentTimeMillis();
         served(load, killed);
         say("kill -9", load, killed);
 
         load.stopAndCheck();
+        Journal.assertOneWriterAtATime(database.url(), "shop");
+        new CartLives()
+            .of(nodes.get(0).log())
+            .of(nodes.get(1).log(), stoppedMillis)
+            .of(nodes.get(2).log(), killedMillis)
+            .of(mesh.nodes().get(3).log())
+            .assertOneAtATime();
         System.out.println("Keyed carts: " + load);
       } finally {
         driver.kill().toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -64,15 +72,16 @@ class OneWriterTest {
         .env("MESH_HTTP_PORT", "");
   }
 
-  static MeshNode driver(JvmMesh mesh) {
+  static MeshNode driver(JvmMesh mesh, String clusterProfile) {
     return CartNode.described()
         .config(
             ConfigFactory.parseString(
                 """
-                actormesh.cluster.profile = fast
+                actormesh.cluster.profile = %s
                 actormesh.services.cart { deadline = 60 s, throttle { moving-calls = 100000, caller-in-flight = 100000 } }
                 pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-                """))
+                """
+                    .formatted(clusterProfile)))
         .environment(
             Map.of(
                 "MESH_NODE", "driver",
@@ -100,15 +109,17 @@ class OneWriterTest {
     assertThat(load.failedSince(0)).isEmpty();
   }
 
-  /** Until the others have its carts; then it wakes, finds out, and ends. */
-  private static void pause(JvmNode node, CartLoad load) {
+  /** Until the others have its carts; then it wakes, finds out, and ends. Returns since when. */
+  private static long pause(JvmNode node, CartLoad load) {
     long stopped = System.nanoTime();
     node.sigstop();
+    long stoppedMillis = System.currentTimeMillis();
     served(load, stopped);
     say("SIGSTOP", load, stopped);
     node.sigcont();
     node.awaitEnd(LIMIT);
     served(load, System.nanoTime());
+    return stoppedMillis;
   }
 
   private static void say(String what, CartLoad load, long since) {

@@ -1,52 +1,79 @@
 package io.actormesh.state;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Four nodes with 2,000 carts in PostgreSQL are replaced one by one, twice, under load. */
+/**
+ * Four nodes with 10,000 carts in PostgreSQL are replaced one by one, twice, under load. {@code
+ * benchmarks/run moves} shows the times that it prints.
+ */
 @JvmMeshTest(CartNode.class)
 class ReplacedNodesTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int NODES = 4;
-  private static final int CARTS = 2_000;
-  private static final int CALLS_PER_SECOND = 100;
+  private static final int CARTS = 10_000;
+  private static final int CALLS_PER_SECOND = Integer.getInteger("moves.rate", 500);
+  private static final int REPLACEMENTS = Integer.getInteger("moves.replacements", 2 * NODES);
+  private static final String PROFILE = "standard";
+
+  /** Pauses of the garbage collector would count as those of moves. */
+  private static final String[] SHORT_COLLECTIONS = {
+    "-Xms256m",
+    "-Xmn40m",
+    "-XX:MaxTenuringThreshold=0",
+    "-XX:+AlwaysPreTouch",
+    "-XX:+IgnoreUnrecognizedVMOptions",
+    "-XX:+UseTransparentHugePages"
+  };
+
+  @TempDir Path folder;
+  private String classPath = "";
 
   @Tag("soak")
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void noCallFailsAndNoEventIsLostOrDoubled(JvmMesh mesh) throws Exception {
     try (PostgresServer database = PostgresServer.start()) {
-      List<JvmNode> nodes =
-          new ArrayList<>(
-              mesh.start(
-                  IntStream.range(0, NODES)
-                      .mapToObj(place -> OneWriterTest.node(mesh, "n" + place, database))
-                      .toList()));
-      MeshNode driver = OneWriterTest.driver(mesh);
+      archiveClasses(database);
+      mesh.start(IntStream.range(0, NODES).mapToObj(at -> node(mesh, at, database)).toList());
+      MeshNode driver = OneWriterTest.driver(mesh, PROFILE);
       try {
         CartLoad load = new CartLoad(driver.client(Cart.CONTRACT), "c", CARTS, CALLS_PER_SECOND);
+        OneWriterTest.served(load, System.nanoTime());
         long began = System.nanoTime();
-        OneWriterTest.served(load, began);
-        say("first calls", load, began);
-        for (int turn = 0; turn < 2 * NODES; turn++) {
-          replace(mesh, nodes, turn, database, load, "127.0.0.1:" + driver.clusterPort());
+        for (int turn = 0; turn < REPLACEMENTS; turn++) {
+          leave(mesh.nodes().get(turn), load);
+          join(node(mesh, NODES + turn, database), driver, load);
         }
-        assertThat(load.failedSince(0)).isEmpty();
         load.stopAndCheck();
+        say("all", load, began);
+        assertThat(load.failedSince(began)).isEmpty();
+        Journal.assertOneWriterAtATime(database.url(), "shop");
+        CartLives lives = new CartLives();
+        mesh.nodes().forEach(node -> lives.of(node.log()));
+        lives.assertOneAtATime();
         System.out.println("Replaced nodes: " + load);
       } finally {
         driver.kill().toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -54,24 +81,74 @@ class ReplacedNodesTest {
     }
   }
 
-  private static void replace(
-      JvmMesh mesh,
-      List<JvmNode> nodes,
-      int turn,
-      PostgresServer database,
-      CartLoad load,
-      String seed) {
-    JvmNode old = nodes.get(turn % NODES);
+  /** As the Dockerfile does: the application runs once, alone. */
+  private void archiveClasses(PostgresServer database) {
+    classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(entry -> !entry.isEmpty())
+            .map(this::asJar)
+            .collect(joining(File.pathSeparator));
+    try (JvmMesh alone = JvmMesh.of(CartNode.class, 1)) {
+      JvmNode node =
+          inProduction(alone, "archive", database)
+              .jvm(
+                  "-Dactormesh.warm-up=1s",
+                  "-XX:ArchiveClassesAtExit=" + folder.resolve("classes.jsa"))
+              .launch();
+      node.awaitReady(LIMIT);
+      node.sigterm();
+      node.awaitEnd(LIMIT);
+    }
+    assertThat(folder.resolve("classes.jsa")).exists();
+  }
+
+  private JvmNodeBuilder node(JvmMesh mesh, int number, PostgresServer database) {
+    return inProduction(mesh, "n" + number, database)
+        .jvm("-XX:SharedArchiveFile=" + folder.resolve("classes.jsa"));
+  }
+
+  /** An archive takes classes from jars alone. */
+  private String asJar(String entry) {
+    if (!Files.isDirectory(Path.of(entry))) {
+      return entry;
+    }
+    String jar = folder.resolve(entry.hashCode() + ".jar").toString();
+    ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+    assertThat(tool.run(System.out, System.err, "cf", jar, "-C", entry, ".")).isZero();
+    return jar;
+  }
+
+  private JvmNodeBuilder inProduction(JvmMesh mesh, String name, PostgresServer database) {
+    return OneWriterTest.node(mesh, name, database)
+        .jvm("-cp", classPath, "-Dactormesh.cluster.profile=" + PROFILE, "-Dactormesh.warm-up=10s")
+        .jvm("-Dpekko.remote.artery.advanced.test-mode=off")
+        .jvm(SHORT_COLLECTIONS);
+  }
+
+  private static void leave(JvmNode node, CartLoad load) {
     long began = System.nanoTime();
-    old.sigterm();
-    assertThat(old.awaitEnd(LIMIT)).isIn(0, 143);
-    say("left " + turn, load, began);
-    long starting = System.nanoTime();
-    JvmNodeBuilder replacement =
-        OneWriterTest.node(mesh, "r" + turn, database).env("MESH_SEEDS", seed);
-    JvmNode next = mesh.start(List.of(replacement)).get(0);
-    nodes.set(turn % NODES, next);
-    say("joined " + turn, load, starting);
+    node.sigterm();
+    assertThat(node.awaitEnd(LIMIT)).isIn(0, 143);
+    say(node.name() + " leaves", load, began);
+  }
+
+  /** Returns when the node has its share of the keys. */
+  private static void join(JvmNodeBuilder described, MeshNode driver, CartLoad load) {
+    long began = System.nanoTime();
+    JvmNode node = described.env("MESH_SEEDS", "127.0.0.1:" + driver.clusterPort()).launch();
+    node.awaitReady(LIMIT);
+    await().atMost(LIMIT).until(() -> evenlySpread(driver));
+    say(node.name() + " joins", load, began);
+  }
+
+  private static boolean evenlySpread(MeshNode driver) {
+    List<HeldPartitions> all =
+        driver.services().lookup(Cart.CONTRACT.name()).stream()
+            .map(endpoint -> endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+            .flatMap(label -> HeldPartitions.parse(label).stream())
+            .toList();
+    return all.size() == NODES
+        && all.stream().allMatch(one -> one.held().cardinality() == one.partitions() / NODES);
   }
 
   private static void say(String what, CartLoad load, long since) {

@@ -1,0 +1,44 @@
+package io.actormesh.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Checks the table of events. */
+final class Journal {
+
+  /** Each actor is a writer of its own. */
+  private static final String WRITERS =
+      """
+      select persistence_id, min(sequence_number), max(sequence_number), count(*)
+      from event_journal where persistence_id like 'cart|%'
+      group by persistence_id, writer order by 1, 2
+      """;
+
+  private Journal() {}
+
+  /** Each cart's events have no gap, and none is of an actor whose successor had written. */
+  static void assertOneWriterAtATime(String url, String user) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url, user, "");
+        Statement statement = connection.createStatement();
+        ResultSet writer = statement.executeQuery(WRITERS)) {
+      String cart = "";
+      long last = 0;
+      long events = 0;
+      while (writer.next()) {
+        long before = cart.equals(writer.getString(1)) ? last : 0;
+        cart = writer.getString(1);
+        last = writer.getLong(3);
+        assertThat(writer.getLong(2)).as(cart).isEqualTo(before + 1);
+        assertThat(writer.getLong(4)).as(cart).isEqualTo(last - before);
+        events += last - before;
+      }
+      assertThat(events).isPositive();
+      System.out.printf("Keyed carts: %d events, one writer after the other%n", events);
+    }
+  }
+}
