@@ -1,0 +1,108 @@
+package io.actormesh.benchmarks.scale;
+
+import io.actormesh.benchmarks.calls.Backends;
+import io.actormesh.benchmarks.calls.ClosedLoop;
+import io.actormesh.benchmarks.calls.Comparison;
+import io.actormesh.benchmarks.calls.Contender;
+import io.actormesh.benchmarks.ingress.HttpServers;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a call costs as nodes, endpoints and services become more, and what each keeps in memory.
+ */
+public final class ScaleBenchmark {
+
+  private static final int LINKS = 31;
+  private static final int SERVICES = 500;
+  private static final int ENDPOINTS = 10_000;
+  private static final int CONNECTIONS = 2_000;
+
+  private ScaleBenchmark() {}
+
+  /** Takes seconds of warm-up for each mesh, seconds for each measurement, and rounds. */
+  public static void main(String[] arguments) throws Exception {
+    double warmUp = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 8;
+    double seconds = arguments.length > 1 ? Double.parseDouble(arguments[1]) : 3;
+    int rounds = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 3;
+    Servers servers = new Servers(LINKS, SERVICES);
+    List<Contender> meshes = new ArrayList<>();
+    for (int nodes : new int[] {2, 8, 32}) {
+      meshes.add(mesh(nodes + " nodes", new SimulatedMesh(servers, nodes - 1, nodes - 1, 1)));
+    }
+    for (int endpoints : new int[] {16, 1_000}) {
+      meshes.add(mesh(endpoints + " endpoints", new SimulatedMesh(servers, 15, endpoints, 1)));
+    }
+    long before = heap();
+    SimulatedMesh large = new SimulatedMesh(servers, 15, ENDPOINTS, 1);
+    ClosedLoop.run(large::call, 64, warmUp);
+    long perEndpoint = (heap() - before) / ENDPOINTS;
+    meshes.add(mesh(ENDPOINTS + " endpoints", large));
+    for (int services : new int[] {1, 50, SERVICES}) {
+      meshes.add(mesh(services + " services", new SimulatedMesh(servers, 3, 3, services)));
+    }
+    meshes.forEach(mesh -> ClosedLoop.run(mesh.call(), 64, warmUp));
+    Comparison comparison = new Comparison(seconds, rounds);
+    comparison.measure(meshes, 64, 512);
+    comparison.print(meshes.get(0));
+    System.out.printf("%nheap of an endpoint that is called: %d bytes%n", perEndpoint);
+    node();
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static Contender mesh(String name, SimulatedMesh mesh) {
+    return new Contender(name, mesh::call, List.of());
+  }
+
+  private static long heap() {
+    System.gc();
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+  }
+
+  private static void node() throws Exception {
+    Backends.Running node = Backends.run(HttpServers.class, "local");
+    int port = Integer.parseInt(node.said().split(" ", -1)[0]);
+    List<Socket> sockets = new ArrayList<>();
+    sockets.add(connection(port));
+    long idle = live(node.process().pid());
+    for (int i = 0; i < CONNECTIONS; i++) {
+      sockets.add(connection(port));
+    }
+    long connected = live(node.process().pid());
+    System.out.printf("heap of a node that does nothing: %d MB%n", idle >> 20);
+    System.out.printf(
+        "heap of an HTTP connection that does nothing: %d bytes%n",
+        (connected - idle) / CONNECTIONS);
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+    node.process().destroyForcibly();
+  }
+
+  /** One that has had a request. */
+  private static Socket connection(int port) throws Exception {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    OutputStream out = socket.getOutputStream();
+    out.write(
+        "GET /pool?text=a&number=1 HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+    InputStream in = socket.getInputStream();
+    if (in.read(new byte[4096]) < 0) {
+      throw new IllegalStateException("the node has closed a connection");
+    }
+    return socket;
+  }
+
+  /** The bytes of all objects of a JVM that are in use. */
+  private static long live(long pid) throws Exception {
+    Process jcmd = new ProcessBuilder("jcmd", Long.toString(pid), "GC.class_histogram").start();
+    String histogram = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String total = histogram.substring(histogram.lastIndexOf("Total")).strip();
+    return Long.parseLong(total.split("\\s+", -1)[2]);
+  }
+}
