@@ -549,8 +549,10 @@
           <reuseForks>true</reuseForks>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${test.excludedGroups}</excludedGroups>
-          <!-- these JVMs live for a minute or two: not long enough to earn back what C2 costs, nor a heap that grows -->
-          <argLine>-Xmx1g -Xms512m -Xmn300m -XX:MetaspaceSize=200m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.tryReflectionSetAccessible=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${test.jvm.extra}</argLine>
+          <!-- these JVMs live for a minute or two: not long enough to earn back what C2 costs, nor a heap that grows.
+               Every buffer is watched; where a lost one was read, which costs a tenth of all, is only told without
+               acquireAndReleaseOnly -->
+          <argLine>-Xmx1g -Xms512m -Xmn300m -XX:MetaspaceSize=200m -XX:ReservedCodeCacheSize=200m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true -Dio.netty.tryReflectionSetAccessible=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${test.jvm.extra}</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -102,6 +102,8 @@
           <systemPropertyVariables>
             <!-- nodes set it when they start, but these JVMs have used the HTTP client by then -->
             <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
+            <!-- the first class that starts a JVM makes the archive, too -->
+            <junit.jupiter.execution.timeout.default>3 m</junit.jupiter.execution.timeout.default>
             <jvm-mesh.class-archive>${project.build.directory}/class-archive</jvm-mesh.class-archive>
           </systemPropertyVariables>
         </configuration>

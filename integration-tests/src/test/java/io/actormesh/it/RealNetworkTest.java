@@ -33,7 +33,7 @@ class RealNetworkTest {
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void theFirstSeedFormsNoSecondMeshWhileItIsCutOffAndComesBack() throws Exception {
-    run(3, List.of(new Fault(Kind.CUT_OFF, 0, 0, Duration.ofSeconds(20))));
+    run(3, List.of(new Fault(Kind.CUT_OFF, 0, 0, Duration.ofSeconds(28))));
     assertThat(Files.readString(folder.resolve("node-0.log"))).contains("No new mesh is formed");
   }
 

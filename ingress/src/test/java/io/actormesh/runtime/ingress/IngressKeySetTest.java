@@ -7,7 +7,6 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -49,7 +48,7 @@ class IngressKeySetTest {
   void anUnknownKeyIsFetchedOnceForAllWhoBringIt() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
         IngressFixture ingress = ingress(issuer.url(), "cooldown = 1 ms, refresh = 1 d")) {
-      RSAKey next = new RSAKeyGenerator(2048).keyID("rsa-2").generate();
+      RSAKey next = TokenIssuer.other("rsa-2");
       String token = signed(next, "rsa-2");
       assertThat(greet(ingress, token).statusCode()).isEqualTo(401);
       issuer.publish(issuer.rsa, next);
@@ -98,7 +97,7 @@ class IngressKeySetTest {
           .singleElement()
           .asString()
           .contains(issuer.url(), "the last good one stays in use");
-      issuer.publish(new RSAKeyGenerator(2048).keyID("rsa-2").generate());
+      issuer.publish(TokenIssuer.other("rsa-2"));
       await().atMost(Duration.ofSeconds(20)).until(() -> greet(ingress, token).statusCode() == 401);
     }
   }

@@ -6,7 +6,6 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.RSAKey;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.PlainJWT;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -146,7 +145,7 @@ class IngressTokensTest {
 
   @Test
   void aTokenOfAnotherKeyIsRefusedWhateverItCallsIt() throws Exception {
-    RSAKey other = new RSAKeyGenerator(2048).generate();
+    RSAKey other = TokenIssuer.other("rsa-2");
     bad(
         TokenIssuer.token(
             TokenIssuer.claims(), JWSAlgorithm.RS256, "rsa-1", new RSASSASigner(other)),

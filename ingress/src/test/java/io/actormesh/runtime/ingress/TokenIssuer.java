@@ -36,6 +36,11 @@ final class TokenIssuer implements AutoCloseable {
   static final String NAME = "https://issuer.test";
   static final String AUDIENCE = "shop-api";
 
+  /** Shared, as one takes a second to make in a JVM of tests. */
+  private static final RSAKey OWN = make();
+
+  private static final RSAKey OTHER = make();
+
   final RSAKey rsa;
   final ECKey ec;
   final AtomicInteger asked = new AtomicInteger();
@@ -47,7 +52,7 @@ final class TokenIssuer implements AutoCloseable {
   private volatile boolean silent;
 
   TokenIssuer() throws IOException, JOSEException {
-    rsa = new RSAKeyGenerator(2048).keyID("rsa-1").generate();
+    rsa = new RSAKey.Builder(OWN).keyID("rsa-1").build();
     ec = new ECKeyGenerator(Curve.P_256).keyID("ec-1").generate();
     publish(rsa, ec);
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -63,6 +68,19 @@ final class TokenIssuer implements AutoCloseable {
           exchange.close();
         });
     server.start();
+  }
+
+  private static RSAKey make() {
+    try {
+      return new RSAKeyGenerator(2048).generate();
+    } catch (JOSEException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** A key that is none of the issuer's, until it publishes it. */
+  static RSAKey other(String id) {
+    return new RSAKey.Builder(OTHER).keyID(id).build();
   }
 
   private void awaitVoice() {

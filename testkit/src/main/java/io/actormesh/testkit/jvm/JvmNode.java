@@ -1,6 +1,7 @@
 package io.actormesh.testkit.jvm;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** One JVM of a {@link JvmMesh}: a real process with a mesh node in it. Thread-safe. */
 public final class JvmNode {
 
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration POLL = Duration.ofMillis(100);
   private static final int PROBE_MILLIS = 2_000;
 
   private final String name;
@@ -96,11 +97,18 @@ public final class JvmNode {
           (HttpURLConnection) adminUri("/health/ready").toURL().openConnection();
       probe.setConnectTimeout(PROBE_MILLIS);
       probe.setReadTimeout(PROBE_MILLIS);
-      try {
-        return probe.getResponseCode() == HttpURLConnection.HTTP_OK;
-      } finally {
+      boolean ready = probe.getResponseCode() == HttpURLConnection.HTTP_OK;
+      // Read to its end, so that the next probe has the same connection: a new one each time costs
+      // a node that starts much of its processor time.
+      try (InputStream body = ready ? probe.getInputStream() : probe.getErrorStream()) {
+        if (body != null) {
+          body.transferTo(OutputStream.nullOutputStream());
+        }
+      }
+      if (ready) {
         probe.disconnect();
       }
+      return ready;
     } catch (IOException notYet) {
       return false;
     }

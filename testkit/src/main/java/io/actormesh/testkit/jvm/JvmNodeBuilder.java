@@ -17,6 +17,8 @@ public final class JvmNodeBuilder {
   private static final List<String> JVM =
       List.of(
           "-Xmx256m",
+          // The classes of a node would cause three full collections on their way there.
+          "-XX:MetaspaceSize=200m",
           "-Xshare:auto",
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC",
