@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.KeepAliveLoad.Client;
 import io.actormesh.it.KeepAliveLoad.Protocol;
@@ -48,7 +50,12 @@ class ProcessFaultsTest {
     first = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);
-    driver = Driver.join(mesh);
+    // As shipped, since it is the one that has to notice silence.
+    Config shipped =
+        ConfigFactory.defaultReference()
+            .withOnlyPath("actormesh.link.dead-after")
+            .withFallback(ConfigFactory.load("it"));
+    driver = Driver.start(mesh, ProbeNode.described(Driver.NAME), "none", shipped);
   }
 
   @AfterAll

@@ -144,6 +144,7 @@ class RollingRestartTest {
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .jvm(
             "-Dactormesh.services.ledger.deadline=20s",
+            "-Dactormesh.link.dead-after=15s",
             "-Dactormesh.cluster.failure-detector.acceptable-pause=15s");
   }
 }

@@ -39,6 +39,7 @@ class SingleInstanceTest {
       List.of(
           "actormesh.discovery.seed-timeout=1s",
           "actormesh.services.ledger.deadline=30s",
+          "actormesh.link.dead-after=10s",
           "actormesh.drain.quiet-period=100ms");
 
   private final AtomicLong ids = new AtomicLong();

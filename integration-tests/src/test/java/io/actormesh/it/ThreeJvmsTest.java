@@ -268,21 +268,26 @@ class ThreeJvmsTest {
   /** Counts by what futures say, of the test's own node. */
   private static Map<String, Long> callAsActor() throws Exception {
     Map<String, Long> counts = new ConcurrentHashMap<>();
-    List<CompletableFuture<?>> all = new ArrayList<>();
-    ServiceClient<Probe.Command> hasty = probe().withDeadline(Duration.ofMillis(200));
+    // Few at a time: a call that a queue refuses is tried elsewhere, and counts at both endpoints.
     for (int i = 0; i < 150; i++) {
       int number = i;
-      all.add(
-          counted(
-              counts, "echo", probe().<Echoed>ask(r -> new Probe.Echo("x", number, List.of(), r))));
-      all.add(
-          counted(counts, "check", probe().<Served>askWithStatus(r -> new Probe.Check(number, r))));
-      if (i % 10 == 0) {
-        all.add(counted(counts, "work", hasty.<Served>ask(r -> new Probe.Work(600, r))));
-      }
+      CompletableFuture.allOf(
+              counted(
+                  counts,
+                  "echo",
+                  probe().<Echoed>ask(r -> new Probe.Echo("x", number, List.of(), r))),
+              counted(
+                  counts, "check", probe().<Served>askWithStatus(r -> new Probe.Check(number, r))))
+          .get(30, SECONDS);
     }
-    CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).get(30, SECONDS);
-    assertThat(counts).containsEntry(CallCounts.key(Driver.NAME, "work", "MESH-DEADLINE"), 15L);
+    ServiceClient<Probe.Command> hasty = probe().withDeadline(Duration.ofSeconds(2));
+    CompletableFuture.allOf(
+            Stream.generate(() -> hasty.<Served>ask(r -> new Probe.Work(3_000, r)))
+                .limit(4)
+                .map(call -> counted(counts, "work", call))
+                .toArray(CompletableFuture[]::new))
+        .get(30, SECONDS);
+    assertThat(counts).containsEntry(CallCounts.key(Driver.NAME, "work", "MESH-DEADLINE"), 4L);
     return counts;
   }
 
