@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,7 @@ final class LocalCall extends InboundCall {
 
   @Override
   public ByteBufAllocator allocator() {
-    return ByteBufAllocator.DEFAULT;
+    return PooledByteBufAllocator.DEFAULT;
   }
 
   @Override

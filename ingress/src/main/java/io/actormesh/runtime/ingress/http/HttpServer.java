@@ -4,6 +4,7 @@ import io.actormesh.runtime.ingress.connection.ClientConnection;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.link.LinkLoops;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -46,6 +47,8 @@ public final class HttpServer {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            // That of links: a second kind of buffer would be more code to compile, and slower.
+            .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             // Some clients close their side when they have asked, and wait for the answer.
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childHandler(
