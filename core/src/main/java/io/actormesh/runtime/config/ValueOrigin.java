@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Describes where a configuration value was set. */
-final class ValueOrigin {
+public final class ValueOrigin {
 
   private static final Pattern LINES = Pattern.compile(": \\d+(-\\d+)?$");
 
@@ -36,7 +36,7 @@ final class ValueOrigin {
   }
 
   /** Whether all of it stands in a library's {@code reference.conf}. */
-  static boolean isReference(ConfigValue value) {
+  public static boolean isReference(ConfigValue value) {
     if (value instanceof ConfigObject object && !object.isEmpty()) {
       return object.values().stream().allMatch(ValueOrigin::isReference);
     }

@@ -18,6 +18,7 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.NodeSettings.Profile;
+import io.actormesh.runtime.config.ValueOrigin;
 import io.actormesh.runtime.link.LinkLimits;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkSettings;
@@ -42,6 +43,8 @@ final class NodeConfig {
   private static final String ROLES = "pekko.cluster.roles";
 
   private static final String DAEMONIC = "pekko.daemonic";
+
+  private static final String FLIGHT_RECORDER = "pekko.java-flight-recorder.enabled";
 
   private static final Duration BLOCKED_AFTER = Duration.ofMillis(50);
 
@@ -92,6 +95,7 @@ final class NodeConfig {
                 + DAEMONIC
                 + " = on\n")
         .withFallback(roles())
+        .withFallback(flightRecorder())
         .withFallback(BootstrapConfig.of(formation().method(), discovery()))
         .withFallback(ClusterConfig.of(cluster()))
         .withFallback(plan.application());
@@ -101,6 +105,13 @@ final class NodeConfig {
     return "pekko.coordinated-shutdown.reason-overrides.\""
         + reason.getName()
         + "\".exit-jvm = off\n";
+  }
+
+  /** Off unless the application sets it: to register Pekko's events takes a twelfth of a start. */
+  private Config flightRecorder() {
+    return ValueOrigin.isReference(plan.application().getValue(FLIGHT_RECORDER))
+        ? ConfigFactory.parseString(FLIGHT_RECORDER + " = off")
+        : ConfigFactory.empty();
   }
 
   /** The application's roles, and those that tell which single and keyed services may run here. */

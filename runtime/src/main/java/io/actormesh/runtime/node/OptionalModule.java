@@ -1,11 +1,11 @@
 package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.ValueOrigin;
 
 /**
  * The modules that an application may leave out, to have no HTTP server and none of its libraries.
@@ -37,7 +37,7 @@ enum OptionalModule {
   /** The settings without what the defaults say of ports whose module is left out. */
   static Config fitted(Config application) {
     Config fitted = application;
-    if (!INGRESS.present && isDefault(application.getValue(HTTP_PORT))) {
+    if (!INGRESS.present && ValueOrigin.isReference(application.getValue(HTTP_PORT))) {
       fitted = fitted.withValue(HTTP_PORT, ConfigValueFactory.fromAnyRef(""));
     }
     if (!ADMIN.present) {
@@ -45,10 +45,6 @@ enum OptionalModule {
       fitted = fitted.withValue(ADMIN_HOST, ConfigValueFactory.fromAnyRef("127.0.0.1"));
     }
     return fitted;
-  }
-
-  private static boolean isDefault(ConfigValue value) {
-    return "reference.conf".equals(value.origin().resource());
   }
 
   /** Settings that need a module which is left out. */

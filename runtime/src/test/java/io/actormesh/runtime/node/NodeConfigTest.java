@@ -1,0 +1,26 @@
+package io.actormesh.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NodeConfigTest {
+
+  private static final String FLIGHT_RECORDER = "pekko.java-flight-recorder.enabled";
+
+  @Test
+  void pekkosFlightRecorderIsOffUnlessTheApplicationSetsIt() {
+    assertThat(records("")).isFalse();
+    assertThat(records(FLIGHT_RECORDER + " = on")).isTrue();
+  }
+
+  private static boolean records(String settings) {
+    ApplicationConfig application = new ApplicationConfig();
+    application.add(ConfigFactory.parseString(settings));
+    NodePlan plan = NodePlan.of(application, Map.of(), List.of(), List.of(), Map.of(), null);
+    return new NodeConfig(plan).system().getBoolean(FLIGHT_RECORDER);
+  }
+}
