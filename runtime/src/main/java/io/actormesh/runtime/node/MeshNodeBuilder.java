@@ -9,6 +9,7 @@ import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
 import io.actormesh.runtime.libraries.VersionCheck;
+import io.actormesh.runtime.warmup.ClassPreloader;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,9 +204,16 @@ public final class MeshNodeBuilder {
   /** As {@link #start}, without waiting; wrong configuration is thrown at once. */
   public CompletionStage<MeshNode> startAsync() {
     requireFittingLibraries();
-    Externals.prepare();
-    NodePlan plan = NodePlan.of(application, environment, hostings, exposed, checks, openTelemetry);
-    return NodeStart.start(plan, new StartedParts(observer));
+    ClassPreloader preloader = ClassPreloader.start();
+    try {
+      Externals.prepare();
+      NodePlan plan =
+          NodePlan.of(application, environment, hostings, exposed, checks, openTelemetry);
+      return NodeStart.start(plan, new StartedParts(observer));
+    } finally {
+      // This thread has needed the last of its classes, or will need no more.
+      preloader.stop();
+    }
   }
 
   /** First of all: everything after it uses them. */
