@@ -3,6 +3,7 @@ package io.actormesh.benchmarks.calls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,13 +57,22 @@ public final class Backends {
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     for (String line; (line = output.readLine()) != null; ) {
       if (line.startsWith(READY)) {
-        Thread rest = new Thread(() -> output.lines().forEach(ignored -> {}));
+        Thread rest = new Thread(() -> discard(output));
         rest.setDaemon(true);
         rest.start();
         return new Running(process, line.substring(READY.length()).strip());
       }
     }
     throw new IOException(String.join(" ", arguments) + " ended before it was ready");
+  }
+
+  /** A process whose output is not read stops when the pipe is full. */
+  private static void discard(BufferedReader output) {
+    try {
+      output.transferTo(Writer.nullWriter());
+    } catch (IOException ended) {
+      // To end a process closes its streams.
+    }
   }
 
   /** Something that will hold. */

@@ -3,7 +3,6 @@ package io.actormesh.benchmarks.keyed;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.Backend;
 import io.actormesh.benchmarks.calls.BenchConfig;
-import io.actormesh.benchmarks.calls.Echo;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -26,7 +25,8 @@ public final class KeyedBackend {
     int seed = Integer.parseInt(arguments[1]);
     var unused =
         switch (arguments[0]) {
-          case "stateless" -> node(seed).host(Echo.POOL, Echo::create).start();
+          case "stateless" ->
+              node(seed).host(KeyedEcho.STATELESS, () -> KeyedEcho.create("")).start();
           case "keyed" ->
               node(seed)
                   .host(KeyedEcho.CONTRACT, Placement.keyed("key"), KeyedEcho::create)

@@ -19,13 +19,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Calls from one JVM to actors in another, by key: a stateless service of the mesh, a keyed one
  * with some numbers of keys, and raw Pekko sharding with ask.
  *
  * <p>Arguments: seconds of warm-up per contender (default 10), seconds per measurement (default 5),
- * rounds (default 3).
+ * rounds (default 3), and then options for the serving JVMs.
  */
 public final class KeyedBenchmark {
 
@@ -37,35 +38,25 @@ public final class KeyedBenchmark {
     double warmUp = argument(arguments, 0, 10);
     double seconds = argument(arguments, 1, 5);
     int rounds = (int) argument(arguments, 2, 3);
+    List<String> jvm = Stream.of(arguments).skip(3).toList();
     int rawPort = freePort();
     RawSharding raw = RawSharding.start(rawPort, rawPort, false);
-    List<Process> rawServer = List.of(server("pekko", rawPort));
+    List<Process> rawServer = List.of(server("pekko", rawPort, jvm));
     MeshNode node =
         MeshNode.builder()
             .config(BenchConfig.mesh())
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "", "MESH_ADMIN_PORT", "0"))
             .start();
-    List<Process> server = List.of(server("keyed", node.clusterPort()));
+    List<Process> server = List.of(server("keyed", node.clusterPort(), jvm));
     // A JVM of its own, or it would pay for the garbage collector's work on the keys.
-    List<Process> statelessServer = List.of(server("stateless", node.clusterPort()));
-    ServiceClient<Echo.Command> stateless = node.client(Echo.POOL);
+    List<Process> statelessServer = List.of(server("stateless", node.clusterPort(), jvm));
+    ServiceClient<KeyedEcho.Command> stateless = node.client(KeyedEcho.STATELESS);
     ServiceClient<KeyedEcho.Command> keyed = node.client(KeyedEcho.CONTRACT);
 
     List<Contender> contenders = new ArrayList<>();
-    contenders.add(
-        new Contender(
-            "mesh, stateless",
-            number -> stateless.ask(replyTo -> new Echo.Say(Echo.TEXT, number, replyTo)),
-            statelessServer));
+    contenders.add(new Contender("mesh, stateless", each(KEYS[0], stateless), statelessServer));
     for (int keys : KEYS) {
-      contenders.add(
-          new Contender(
-              "mesh, " + keys + " keys",
-              each(
-                  keys,
-                  (key, number) ->
-                      keyed.ask(replyTo -> new KeyedEcho.Say(key, Echo.TEXT, number, replyTo))),
-              server));
+      contenders.add(new Contender("mesh, " + keys + " keys", each(keys, keyed), server));
     }
     contenders.add(
         new Contender("sharding, " + KEYS[0] + " keys", each(KEYS[0], raw::say), rawServer));
@@ -88,14 +79,17 @@ public final class KeyedBenchmark {
 
   /** Calls every key once: what is measured are calls to actors that live. */
   private static void makeAll(ServiceClient<KeyedEcho.Command> keyed, int keys) {
-    IntFunction<CompletionStage<Said>> call =
-        each(
-            keys,
-            (key, number) ->
-                keyed.ask(replyTo -> new KeyedEcho.Say(key, Echo.TEXT, number, replyTo)));
+    IntFunction<CompletionStage<Said>> call = each(keys, keyed);
     for (long made = 0; made < keys; ) {
       made += ClosedLoop.run(call, 256, 1).latencyNanos().getTotalCount();
     }
+  }
+
+  private static IntFunction<CompletionStage<Said>> each(
+      int keys, ServiceClient<KeyedEcho.Command> client) {
+    return each(
+        keys,
+        (key, number) -> client.ask(replyTo -> new KeyedEcho.Say(key, Echo.TEXT, number, replyTo)));
   }
 
   /** Calls each key in turn. */
@@ -105,11 +99,12 @@ public final class KeyedBenchmark {
     return number -> call.apply("key-" + (next.getAndIncrement() & 0x7fffffff) % keys, number);
   }
 
-  private static Process server(String kind, int seed) throws IOException {
+  private static Process server(String kind, int seed, List<String> jvm) throws IOException {
     String heap = kind.equals("keyed") ? "6g" : "512m";
     // Memory that is used for the first time costs more than a call.
+    Stream<String> memory = Stream.of("-Xms" + heap, "-Xmx" + heap, "-XX:+AlwaysPreTouch");
     return Backends.run(
-            List.of("-Xms" + heap, "-Xmx" + heap, "-XX:+AlwaysPreTouch"),
+            Stream.concat(memory, jvm.stream()).toList(),
             KeyedBackend.class,
             kind,
             Integer.toString(seed))

@@ -12,6 +12,9 @@ final class KeyedEcho {
 
   static final ServiceContract<Command> CONTRACT = ServiceContract.of("keyed-echo", Command.class);
 
+  /** The same messages for a single actor, so that only the placement differs. */
+  static final ServiceContract<Command> STATELESS = ServiceContract.of("plain-echo", Command.class);
+
   sealed interface Command extends Echo.Wire {}
 
   record Say(String key, String text, int number, ActorRef<Said> replyTo) implements Command {}
