@@ -19,7 +19,7 @@ public final class ColdBenchmark {
       "?text=The+quick+brown+fox+jumps+over+the+lazy+dog+123&number=7";
 
   /** What a node does in the profile prod, when it joins others. */
-  private static final String WARM_UP = "-Dactormesh.warm-up=10s";
+  private static final String WARM_UP = "-Dactormesh.warm-up=30s";
 
   private static final int FIRST_SECONDS = 10;
   private static final int USUAL_SECONDS = 30;

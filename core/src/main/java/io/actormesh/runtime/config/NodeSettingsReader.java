@@ -18,7 +18,7 @@ final class NodeSettingsReader {
 
   private static final int MAX_PORT = 65_535;
 
-  private static final Duration WARM_UP = Duration.ofSeconds(10);
+  private static final Duration WARM_UP = Duration.ofSeconds(30);
 
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;

@@ -15,6 +15,7 @@ import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.KeyedPlace;
 import io.actormesh.runtime.host.KeyedSettings;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,9 @@ final class KeyedServices {
 
   /** How long a node that starts waits until the keys of its services are on some node. */
   private static final Duration PLACED = Duration.ofSeconds(10);
+
+  /** The most of a node's warm-up that a slow database may take. */
+  private static final Duration STORE_WARM_UP = Duration.ofSeconds(10);
 
   private static final Duration LOOK = Duration.ofMillis(500);
 
@@ -170,7 +174,7 @@ final class KeyedServices {
   private synchronized CompletionStage<Done> warmUp() {
     CompletionStage<Done> present = warm;
     if (present == null) {
-      Duration time = plan.settings().warmUp();
+      Duration time = Collections.min(List.of(plan.settings().warmUp(), STORE_WARM_UP));
       present =
           plan.state()
               .store()

@@ -1,12 +1,8 @@
 package io.actormesh.runtime.node;
 
-import static io.actormesh.membership.NodeState.READY;
-
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.Registry;
-import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.SuppressForbidden;
@@ -35,8 +31,8 @@ final class NodeStart {
   /** Opening a port takes no time, so that a library which never answers has failed. */
   private static final Duration OPENING = Duration.ofSeconds(60);
 
-  /** With no other node to answer, slow answers are better than none. */
-  private static final Duration WARM_UP_ALONE = Duration.ofSeconds(3);
+  /** Loads the classes of a request, and lets the quick compiler see to them. */
+  private static final Duration URGENT_WARM_UP = Duration.ofSeconds(3);
 
   private final NodeAssembly assembly;
   private final NodeParts node;
@@ -137,20 +133,17 @@ final class NodeStart {
                 node.warmUp(), time, ingress ? () -> IngressStart.settings(node.plan()) : null),
             WarmUp::stop);
     return () -> {
-      if (node.plan().application().getString("actormesh.warm-up").isBlank() && awaited()) {
-        warmUp.shorten(WARM_UP_ALONE);
+      if (node.plan().application().getString("actormesh.warm-up").isBlank()) {
+        warmUp.endWhen(passed -> passed.compareTo(URGENT_WARM_UP) >= 0 && urgent());
       }
       return warmUp.whenDone();
     };
   }
 
-  /** Whether no other node is ready, or none serves one of the services of this one. */
-  private boolean awaited() {
-    RegistrySnapshot mesh = node.membership().registry().snapshot();
-    return mesh.entries().values().stream().noneMatch(entry -> entry.state() == READY)
-        || node.plan().hostings().stream()
-            .map(hosting -> mesh.instances(hosting.contract().name()))
-            .anyMatch(instances -> instances.stream().noneMatch(ServiceInstance::selectable));
+  private boolean urgent() {
+    return WarmUpUrgency.urgent(
+        node.membership().registry().snapshot(),
+        node.plan().hostings().stream().map(hosting -> hosting.contract().name()).toList());
   }
 
   private CompletionStage<MembershipView> join() {

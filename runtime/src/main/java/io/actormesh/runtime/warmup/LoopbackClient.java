@@ -23,11 +23,18 @@ final class LoopbackClient implements Requester {
   /** Code that is compiled while no connection begins or ends is discarded when one does. */
   private static final int REQUESTS_PER_CONNECTION = 200;
 
+  /** As a proxy passes the request of a browser on. */
+  private static final String FORWARDED =
+      "Accept: application/json\r\nAccept-Encoding: gzip, deflate\r\nConnection: keep-alive\r\n"
+          + "X-Forwarded-For: 127.0.0.1\r\nX-Request-Id: warm-up\r\n"
+          + "traceparent: 00-00000000000000000000000000000001-0000000000000001-00\r\n";
+
   private static final List<byte[]> REQUESTS =
       List.of(
           request(
               "GET /find?name=Warm+up+with+a+name+that+is+longer+than+32+bytes&count=1", "", ""),
           request("GET /find/Warm-up_1?count=1000", "Accept: */*\r\nUser-Agent: actormesh\r\n", ""),
+          request("GET /find/behind-a-proxy?count=7", FORWARDED, ""),
           request(
               "POST /" + EchoService.CONTRACT.name() + "/echo",
               "Accept-Encoding: identity\r\nContent-Type: application/json\r\nContent-Length: "
@@ -45,7 +52,8 @@ final class LoopbackClient implements Requester {
   }
 
   private static byte[] request(String line, String headers, String body) {
-    return (line + " HTTP/1.1\r\nHost: " + LoopbackMesh.HOST + "\r\n" + headers + "\r\n" + body)
+    String host = LoopbackMesh.HOST + (headers.isEmpty() ? ":8080" : "");
+    return (line + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "\r\n" + body)
         .getBytes(ISO_8859_1);
   }
 

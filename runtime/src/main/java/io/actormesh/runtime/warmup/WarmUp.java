@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Has a node that starts serve requests of its own, while it joins the mesh: the first one of a
  * process takes a hundred times as long as a later one, as classes are loaded and code is compiled.
- * They go the way of all requests, through ingress, client, link and host to an actor.
+ * They go the way of all requests, through ingress, client, link and host to an actor, until that
+ * code is compiled or the time is over.
  */
 public final class WarmUp {
 
@@ -39,10 +41,11 @@ public final class WarmUp {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * When each round ends, in percent of the time. Compiled code is discarded when it meets a case
-   * that it has not seen; so each round has new parts, whose first requests are such cases.
+   * Compiled code is discarded when it meets a case that it has not seen. So each round has new
+   * parts, whose first requests are such cases; and rounds are short, as the JVM records the cases
+   * of a method only for a moment.
    */
-  private static final List<Integer> ROUNDS = List.of(10, 20, 40, 100);
+  private static final Duration ROUND = Duration.ofMillis(300);
 
   /** Requests that wait for one another are such a case, too. */
   private static final int BURST = 12;
@@ -68,7 +71,7 @@ public final class WarmUp {
   private final CompletableFuture<Done> done = new CompletableFuture<>();
   private int served;
   private volatile boolean stopped;
-  private volatile long mostNanos = Long.MAX_VALUE;
+  private volatile Predicate<Duration> enough = passed -> false;
 
   private WarmUp(Node node) {
     this.node = node;
@@ -79,7 +82,7 @@ public final class WarmUp {
   /**
    * Starts the requests.
    *
-   * @param time how long they go on
+   * @param time how long they go on at most
    * @param ingress the settings of the node's ingress; null if it has none
    */
   public static WarmUp start(
@@ -97,9 +100,9 @@ public final class WarmUp {
     return done;
   }
 
-  /** Ends them when they have gone on for so long, if that is before their time. */
-  public void shorten(Duration most) {
-    mostNanos = most.toNanos();
+  /** Ends them once the condition holds; it is asked between rounds, with the time so far. */
+  public void endWhen(Predicate<Duration> condition) {
+    enough = condition;
   }
 
   /** Ends them before their time. */
@@ -110,13 +113,13 @@ public final class WarmUp {
 
   private void run(Duration time, @Nullable Supplier<IngressSettings> ingress) {
     try {
-      for (int percent : ROUNDS) {
-        long until = time.toNanos() / 100 * percent;
-        if (served == 0 || before(until)) {
-          round(until, ingress);
-        }
-      }
-      LOG.info("Warmed up with {} requests", served);
+      CompilerActivity compilers = CompilerActivity.ofProcess(ticker.nowNanos());
+      do {
+        round(Math.min(time.toNanos(), passed().plus(ROUND).toNanos()), ingress);
+      } while (before(time.toNanos())
+          && !enough.test(passed())
+          && !compilers.idle(ticker.nowNanos()));
+      LOG.info("Warmed up with {} requests in {} ms", served, passed().toMillis());
     } catch (Throwable failed) {
       // Errors, too: a library that does not fit fails the requests of others, and not the start.
       if (!stopped) {
@@ -184,7 +187,11 @@ public final class WarmUp {
   }
 
   private boolean before(long nanosSinceStart) {
-    return !stopped && ticker.nowNanos() - beganNanos < Math.min(nanosSinceStart, mostNanos);
+    return !stopped && passed().toNanos() < nanosSinceStart;
+  }
+
+  private Duration passed() {
+    return Duration.ofNanos(ticker.nowNanos() - beganNanos);
   }
 
   private static <T> T await(CompletionStage<T> stage) throws Exception {

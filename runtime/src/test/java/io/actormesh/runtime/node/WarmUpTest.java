@@ -87,7 +87,7 @@ class WarmUpTest {
   }
 
   @Test
-  void aWarmUpThatIsShortenedEndsLongBeforeItsTime() throws Exception {
+  void aWarmUpEndsLongBeforeItsTimeWhenTheNodeIsNeeded() throws Exception {
     Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
@@ -96,7 +96,7 @@ class WarmUpTest {
       WarmUp warmUp =
           WarmUp.start(new NodeParts(plan, started).warmUp(), Duration.ofHours(1), null);
 
-      warmUp.shorten(Duration.ofMillis(100));
+      warmUp.endWhen(passed -> true);
 
       warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
     } finally {

@@ -1,0 +1,29 @@
+package io.actormesh.runtime.warmup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class CompilerActivityTest {
+
+  private static final long WINDOW = CompilerActivity.WINDOW.toNanos();
+
+  private final AtomicLong compiledMillis = new AtomicLong(5_000);
+  private final CompilerActivity compilers = new CompilerActivity(compiledMillis::get, 0);
+
+  @Test
+  void aPauseThatIsShorterThanAWindowDoesNotCount() {
+    assertThat(compilers.idle(WINDOW - 1)).isFalse();
+  }
+
+  @Test
+  void compilersAreIdleAfterTheFirstWindowWithLittleWork() {
+    compiledMillis.addAndGet(1_900);
+    assertThat(compilers.idle(WINDOW)).isFalse();
+    compiledMillis.addAndGet(600);
+    assertThat(compilers.idle(2 * WINDOW)).isFalse();
+    compiledMillis.addAndGet(400);
+    assertThat(compilers.idle(3 * WINDOW)).isTrue();
+  }
+}
