@@ -25,9 +25,14 @@ final class LoopbackClient implements Requester {
 
   /** As a proxy passes the request of a browser on. */
   private static final String FORWARDED =
-      "Accept: application/json\r\nAccept-Encoding: gzip, deflate\r\nConnection: keep-alive\r\n"
-          + "X-Forwarded-For: 127.0.0.1\r\nX-Request-Id: warm-up\r\n"
-          + "traceparent: 00-00000000000000000000000000000001-0000000000000001-00\r\n";
+      """
+      Accept: application/json\r
+      Accept-Encoding: gzip, deflate\r
+      Connection: keep-alive\r
+      X-Forwarded-For: 127.0.0.1\r
+      X-Request-Id: warm-up\r
+      traceparent: 00-00000000000000000000000000000001-0000000000000001-00\r
+      """;
 
   private static final List<byte[]> REQUESTS =
       List.of(
