@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,9 +95,14 @@ class WarmUpTest {
         NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
     try {
       WarmUp warmUp =
-          WarmUp.start(new NodeParts(plan, started).warmUp(), Duration.ofHours(1), null);
+          WarmUp.start(
+              new NodeParts(plan, started).warmUp(),
+              Duration.ofHours(1),
+              () -> IngressStart.settings(plan));
+      AtomicInteger rounds = new AtomicInteger();
 
-      warmUp.endWhen(passed -> true);
+      // Not at once, so that requests of all kinds are sent.
+      warmUp.endWhen(passed -> rounds.incrementAndGet() > 4);
 
       warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
     } finally {
