@@ -216,6 +216,15 @@ final class Instance<C> {
     if (present != null) {
       present.used();
     }
+    return claimNext();
+  }
+
+  /** One more call for the same token, started, if there is one. */
+  @Nullable HostedCall<C> claimAnother() {
+    return load.queue().calls() == 0 ? null : claimNext();
+  }
+
+  private @Nullable HostedCall<C> claimNext() {
     if (!mayBegin()) {
       handBack(RefusalMessages.withoutRight(service.name()));
       return null;
@@ -292,22 +301,39 @@ final class Instance<C> {
   /** The actor's thread is done with a token, whether or not a call was run for it. */
   void ran(@Nullable HostedCall<C> call) {
     if (call != null) {
-      queue.had(call, load.ran(call.startedNanos()));
+      had(call);
     }
     issueToken();
   }
 
+  /** The actor's thread is done with a call. Returns how long it took, in nanoseconds. */
+  long had(HostedCall<C> call) {
+    long nanos = load.ran(call.startedNanos());
+    queue.had(call, nanos);
+    return nanos;
+  }
+
   private void issueToken() {
     RunTokens present = tokens;
-    if (present != null && mayBegin()) {
-      present.issue(Math.min(load.queue().calls(), load.permits().free()));
+    if (present == null) {
+      return;
+    }
+    int runnable = Math.min(load.queue().calls(), load.permits().free());
+    // The actor of a keyed service takes many calls for one token.
+    int wanted = service.keyed() ? Math.min(1, runnable) : runnable;
+    // In this order: to know of the right, the clock has to be read.
+    if (present.outstanding() < wanted && mayBegin()) {
+      present.issue(wanted);
     }
   }
 
   /** Whether the node has the right to run the service; if not, the sweeper looks again. */
   private boolean mayBegin() {
     boolean right = service.mayBegin();
-    halted = !right;
+    // Written only when it changes: all threads of a call come by here.
+    if (halted == right) {
+      halted = !right;
+    }
     return right;
   }
 

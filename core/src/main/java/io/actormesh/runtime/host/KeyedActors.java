@@ -89,6 +89,7 @@ final class KeyedActors<C> {
   private final Map<ActorRef<?>, KeyActor<C>> byRef = new HashMap<>();
   private final Map<Integer, Set<KeyActor<C>>> byPartition = new HashMap<>();
   private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
+  private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
   private final List<Releasing> releasing = new ArrayList<>();
 
   /** Between looks at some of the actors. */
@@ -151,10 +152,14 @@ final class KeyedActors<C> {
 
   private Behavior<Message> onToken() {
     HostedCall<C> call = instance.claim();
-    if (call != null) {
+    long began = call == null ? 0 : call.startedNanos();
+    for (int taken = 1; call != null; taken++) {
       take(call);
+      long age = instance.had(call) + call.startedNanos() - began;
+      call = DeliveryBatch.hasRoom(taken, age) ? instance.claimAnother() : null;
     }
-    instance.ran(call);
+    batch.send();
+    instance.ran(null);
     return Behaviors.same();
   }
 
@@ -208,7 +213,7 @@ final class KeyedActors<C> {
     } else if (actor.actor == null) {
       start(actor, now);
     } else if (!actor.stopping) {
-      actor.actor.tell(delivery);
+      batch.add(actor.actor, delivery);
     }
   }
 
@@ -216,6 +221,7 @@ final class KeyedActors<C> {
     KeyActor<C> actor = actors.get(retry.key());
     if (actor != null && actor.actor == null) {
       actor.take().forEach(delivery -> again(actor, delivery));
+      batch.send();
     }
     return Behaviors.same();
   }
@@ -303,6 +309,7 @@ final class KeyedActors<C> {
         again(actor, delivery);
       }
     }
+    batch.send();
     if (actor.actor == null && !actor.busy() && (cause == null || asked)) {
       actors.remove(actor.key);
     }
