@@ -7,14 +7,10 @@ import io.actormesh.throttle.Limiter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -38,7 +34,14 @@ import org.jspecify.annotations.Nullable;
 final class KeyedActors<C> {
 
   /** What it is told. */
-  sealed interface Message permits RunToken, Release, Look, Retry {}
+  sealed interface Message permits RunToken, StopUnused, Release, Look, Retry {}
+
+  /**
+   * Stop the actors of a partition that have not been used lately; their keys are still served.
+   *
+   * @param stopped completed when they have
+   */
+  record StopUnused(int partition, CompletableFuture<Done> stopped) implements Message {}
 
   /**
    * Stop the actors of a partition as soon as they have finished.
@@ -56,8 +59,6 @@ final class KeyedActors<C> {
 
   /** The next actor of a key that has failed may start. */
   private record Retry(String key) implements Message {}
-
-  private record Releasing(Release order, long untilNanos) {}
 
   private static final Props PROPS =
       DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
@@ -87,10 +88,9 @@ final class KeyedActors<C> {
   private final Map<String, KeyActor<C>> actors = new LinkedHashMap<>();
 
   private final Map<ActorRef<?>, KeyActor<C>> byRef = new HashMap<>();
-  private final Map<Integer, Set<KeyActor<C>>> byPartition = new HashMap<>();
+  private final ActorsByPartition<C> byPartition = new ActorsByPartition<>(this::stop);
   private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
   private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
-  private final List<Releasing> releasing = new ArrayList<>();
 
   /** Between looks at some of the actors. */
   private final Duration pause;
@@ -137,6 +137,7 @@ final class KeyedActors<C> {
     instance.started(context.getSelf().narrow());
     return Behaviors.receive(Message.class)
         .onMessageEquals(RunToken.RUN, this::onToken)
+        .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
         .onMessage(Retry.class, this::onRetry)
         .onMessageEquals(Look.AT_IDLE, this::onLook)
@@ -253,7 +254,7 @@ final class KeyedActors<C> {
     actor.calls().forEach(made::tell);
     byRef.put(made, actor);
     instance.actors(byRef.size());
-    byPartition.computeIfAbsent(actor.partition, any -> new HashSet<>()).add(actor);
+    byPartition.add(actor);
   }
 
   /**
@@ -294,7 +295,7 @@ final class KeyedActors<C> {
     long now = instance.nowNanos();
     boolean asked = actor.stopping;
     actor.takeStreams().forEach(instance.streams()::cut);
-    byPartition.getOrDefault(actor.partition, Set.of()).remove(actor);
+    byPartition.remove(actor);
     actor.actor = null;
     actor.stopping = false;
     if (cause != null) {
@@ -357,34 +358,27 @@ final class KeyedActors<C> {
     return Behaviors.same();
   }
 
+  private Behavior<Message> onStopUnused(StopUnused order) {
+    byPartition.stopUnused(order.partition(), instance.nowNanos(), order.stopped());
+    return onLookAtReleased();
+  }
+
   private Behavior<Message> onRelease(Release order) {
     long until = instance.nowNanos() + order.patience().toNanos();
-    releasing.add(new Releasing(order, until));
+    byPartition.stopAll(order.partition(), until, order.released());
     return onLookAtReleased();
   }
 
   private Behavior<Message> onLookAtReleased() {
-    long now = instance.nowNanos();
-    releasing.removeIf(each -> released(each, now));
-    if (!releasing.isEmpty()) {
+    if (byPartition.proceed(instance.nowNanos())) {
       timers.startSingleTimer(Look.AT_RELEASED, RELEASED);
     }
     return Behaviors.same();
   }
 
-  private boolean released(Releasing one, long now) {
-    Set<KeyActor<C>> left = byPartition.getOrDefault(one.order().partition(), Set.of());
-    for (KeyActor<C> actor : left) {
-      if (actor.finished(now) || now - one.untilNanos() >= 0) {
-        stop(actor);
-      }
-    }
-    return left.isEmpty() && one.order().released().complete(Done.getInstance());
-  }
-
   private Behavior<Message> onPostStop() {
     place.abandoned();
-    releasing.forEach(each -> each.order().released().complete(Done.getInstance()));
+    byPartition.allEnded();
     return Behaviors.same();
   }
 }

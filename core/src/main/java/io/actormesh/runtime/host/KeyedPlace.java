@@ -73,6 +73,18 @@ public final class KeyedPlace {
   }
 
   /**
+   * Stops the actors of a partition that have not been used lately, and goes on serving its keys.
+   * Calls wait from {@link #release} on, which then has few actors left to stop.
+   *
+   * @return completes when they have stopped, or after a while
+   */
+  public CompletionStage<Done> stopUnused(int partition) {
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    ask(new KeyedActors.StopUnused(partition, stopped), stopped);
+    return stopped;
+  }
+
+  /**
    * Takes no calls for a partition any more, and lets its actors finish.
    *
    * @param patience how long they may take; then they are stopped
@@ -96,9 +108,13 @@ public final class KeyedPlace {
   }
 
   private void stop(KeyedActors.Release order) {
+    ask(order, order.released());
+  }
+
+  private void ask(KeyedActors.Message order, CompletableFuture<Done> done) {
     ActorRef<KeyedActors.Message> present = keeper;
     if (present == null) {
-      order.released().complete(Done.getInstance());
+      done.complete(Done.getInstance());
     } else {
       present.tell(order);
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -161,6 +162,24 @@ class KeyedActorsTest {
     assertThat(running.awaitReply()).isEqualTo(0);
     released.toCompletableFuture().join();
     assertThat(ended).containsExactly("busy");
+  }
+
+  @Test
+  void keysAreStillServedAfterTheUnusedActorsOfTheirPartitionHaveStopped() {
+    place.stopUnused(HeldPartitions.of("a", PARTITIONS)).toCompletableFuture().join();
+
+    assertThat(add("a").awaitReply()).isEqualTo(1);
+  }
+
+  @Test
+  void callsThatComeTogetherDoNotWaitForAKeyThatBlocks() {
+    FakeCall blocked = block("busy");
+    List<String> ids = IntStream.range(0, 40).mapToObj(i -> "k" + i).toList();
+
+    List<FakeCall> all = ids.stream().map(this::add).toList();
+
+    assertThat(all).allSatisfy(each -> assertThat(each.awaitReply()).isEqualTo(1));
+    assertThat(blocked.end).isNotDone();
   }
 
   @Test

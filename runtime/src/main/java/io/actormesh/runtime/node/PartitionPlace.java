@@ -1,12 +1,10 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.registry.ControlMessage;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A partition of a keyed service, while Pekko's sharding has it on this node: the host serves its
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionPlace {
 
   /** What it is told. */
-  sealed interface Command permits Start, Stop, Released {}
+  sealed interface Command permits Start, Stop, UnusedStopped, Released {}
 
   /**
    * Makes sure that the partition is somewhere. Sharding brings it to the node that has it.
@@ -29,6 +27,8 @@ final class PartitionPlace {
   enum Stop implements Command {
     NOW
   }
+
+  private record UnusedStopped() implements Command {}
 
   private record Released() implements Command {}
 
@@ -54,18 +54,21 @@ final class PartitionPlace {
     return Behaviors.receive(Command.class)
         .onMessage(Start.class, start -> Behaviors.same())
         .onMessageEquals(Stop.NOW, this::onStop)
+        .onMessage(UnusedStopped.class, stopped -> onUnusedStopped())
         .onMessage(Released.class, released -> Behaviors.stopped())
         .onSignal(PostStop.class, signal -> onPostStop())
         .build();
   }
 
   private Behavior<Command> onStop() {
-    context.pipeToSelf(service.release(partition), PartitionPlace::released);
+    context.pipeToSelf(
+        service.place().stopUnused(partition), (done, failure) -> new UnusedStopped());
     return Behaviors.same();
   }
 
-  private static Command released(@Nullable Done done, @Nullable Throwable failure) {
-    return new Released();
+  private Behavior<Command> onUnusedStopped() {
+    context.pipeToSelf(service.release(partition), (done, failure) -> new Released());
+    return Behaviors.same();
   }
 
   private Behavior<Command> onPostStop() {
