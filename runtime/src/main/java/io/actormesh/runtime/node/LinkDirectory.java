@@ -6,6 +6,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.NodeHealth.Contact;
 import io.actormesh.router.cluster.EndpointDirectory;
+import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkPeer;
@@ -51,7 +52,9 @@ final class LinkDirectory {
     return known == null ? open(node) : known.link();
   }
 
-  /** Closes the links to nodes that are no members any more. */
+  /**
+   * Closes the links to nodes that are no members any more, and opens those to new holders of keys.
+   */
   void accept(RegistrySnapshot snapshot) {
     for (NodeId node : opened.keySet()) {
       if (!snapshot.entries().containsKey(node)) {
@@ -59,6 +62,16 @@ final class LinkDirectory {
       }
     }
     troubledNanos.keySet().retainAll(snapshot.entries().keySet());
+    endpoints.routes().stream().filter(ServiceRoute::keyed).forEach(this::openAhead);
+  }
+
+  /** Keys are about to move to a node that is ready, and their calls would wait for the link. */
+  private void openAhead(ServiceRoute route) {
+    for (Endpoint endpoint : route.endpoints().endpoints()) {
+      if (endpoint.selectable()) {
+        var unused = to(endpoint);
+      }
+    }
   }
 
   /** What a link has learned of its peer. */
