@@ -22,6 +22,12 @@ record MoveLimit(int partitions, Duration patience) {
     return Math.max(1, partitions / STEPS);
   }
 
+  /** How long each step may take, for so many partitions to be gone before there is hurry. */
+  Duration timeForEach(Duration draining, int waiting) {
+    int steps = Math.max(1, (waiting + usual() - 1) / usual());
+    return patience.dividedBy(2).minus(draining).dividedBy(steps);
+  }
+
   /** When a node has been draining for so long: it must have given all away in time. */
   int after(Duration draining) {
     long half = Math.max(1, patience.toMillis() / 2);

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,17 +30,15 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
   /** How often sharding asks which partitions are to move. */
   static final Duration LOOK = Duration.ofMillis(50);
 
-  /** Evening out is less urgent than leaving. */
-  private static final int LOOKS_PER_BALANCE = 5;
-
   private final ShardAllocationStrategy balance;
   private final MoveLimit limit;
   private final Function<ActorRef, NodeState> state;
   private final IntSupplier unserved;
   private final Ticker ticker;
+  private final MovePace pace;
   private final Map<ActorRef, Long> turns = new HashMap<>();
   private long turn;
-  private int looks;
+  private int readyBefore;
   private long noneLeavingNanos;
 
   /**
@@ -62,6 +59,7 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
     this.state = state;
     this.unserved = unserved;
     this.ticker = ticker;
+    this.pace = new MovePace(ticker.nowNanos());
     this.noneLeavingNanos = ticker.nowNanos();
   }
 
@@ -106,26 +104,38 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
     int unallocated =
         limit.partitions() - regions.values().stream().mapToInt(IndexedSeq::size).sum();
     int underWay = Math.max(moving.size() + unallocated, unserved.getAsInt());
-    looks++;
+    long now = ticker.nowNanos();
+    pace.look(now, underWay > 0);
+    // Calls to the keys of a node that is not ready yet would wait until it is.
+    boolean settled = ready == regions.size() && ready == readyBefore;
+    readyBefore = ready;
+    if (!settled) {
+      pace.nodesChange(now);
+    }
     // The node that leaves may be the one that decides here: what moves then waits for its
     // successor.
     if (left.isEmpty()) {
-      noneLeavingNanos = ticker.nowNanos();
-      // Calls to the keys of a node that is not ready yet would wait until it is.
-      if (ready == regions.size() && underWay == 0 && looks % LOOKS_PER_BALANCE == 0) {
-        return balance.rebalance(present, moving);
-      }
+      noneLeavingNanos = now;
     }
-    int most = limit.after(Duration.ofNanos(ticker.nowNanos() - noneLeavingNanos));
-    Set<String> next = new HashSet<>();
-    if (ready > 0) {
-      left.stream()
-          .flatMap(region -> CollectionConverters.asJava(regions.get(region)).stream())
-          .filter(shard -> !moving.contains(shard))
-          .limit(Math.max(0, most - underWay))
-          .forEach(next::add);
+    if (settled && underWay == 0 && pace.mayEvenOut(now)) {
+      return balance.rebalance(present, moving);
     }
+    List<String> waiting =
+        left.stream()
+            .flatMap(region -> CollectionConverters.asJava(regions.get(region)).stream())
+            .filter(shard -> !moving.contains(shard))
+            .toList();
+    List<String> next = ready == 0 ? List.of() : handedOver(waiting, underWay, now);
     return Future.successful(
         scala.collection.immutable.Set$.MODULE$.from(CollectionConverters.asScala(next)));
+  }
+
+  /** Those of the partitions of draining nodes that are to move now. */
+  private List<String> handedOver(List<String> waiting, int underWay, long now) {
+    Duration draining = Duration.ofNanos(now - noneLeavingNanos);
+    if (underWay == 0 && !pace.mayHandOver(now, limit.timeForEach(draining, waiting.size()))) {
+      return List.of();
+    }
+    return waiting.stream().limit(Math.max(0, limit.after(draining) - underWay)).toList();
   }
 }

@@ -26,6 +26,14 @@ class MoveLimitTest {
   }
 
   @Test
+  void theStepsOfADrainShareWhatIsLeftOfTheFirstHalfOfItsPatience() {
+    Duration draining = Duration.ofSeconds(2);
+    assertThat(new MoveLimit(64, PATIENCE).timeForEach(draining, 16)).hasMillis(500);
+    assertThat(new MoveLimit(640, PATIENCE).timeForEach(draining, 151)).hasMillis(500);
+    assertThat(new MoveLimit(64, PATIENCE).timeForEach(PATIENCE, 16)).isNegative();
+  }
+
+  @Test
   void aDrainWithoutPatienceMovesAllAtOnce() {
     assertThat(new MoveLimit(100, Duration.ZERO).after(PartitionAllocation.LOOK)).isEqualTo(100);
   }

@@ -59,6 +59,16 @@ class PartitionAllocationTest {
   }
 
   @Test
+  void aDrainRestsAfterASlowMove() {
+    assertThat(next(List.of("0", "1", "2"), List.of("3"), Set.of())).containsExactly("0");
+    ticker.advance(Duration.ofMillis(300));
+    assertThat(next(List.of("0", "1", "2"), List.of("3"), Set.of("0"))).isEmpty();
+    assertThat(next(List.of("1", "2"), List.of("3", "0"), Set.of())).isEmpty();
+    ticker.advance(Duration.ofMillis(300));
+    assertThat(next(List.of("1", "2"), List.of("3", "0"), Set.of())).containsExactly("1");
+  }
+
+  @Test
   void noneMovesToANodeThatIsNotReadyYet() {
     other = NodeState.STARTING;
     assertThat(next(List.of("0", "1", "2", "3"), List.of(), Set.of())).isEmpty();
