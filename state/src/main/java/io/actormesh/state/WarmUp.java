@@ -74,15 +74,23 @@ final class WarmUp extends EventSourcedBehavior<String, String, String> {
     return "";
   }
 
+  /** With the builders that applications use, so that their classes are loaded, too. */
   @Override
   public CommandHandler<String, String, String> commandHandler() {
-    return (state, command) ->
-        Effect().persist(command).thenRun(kept -> stored.complete(true)).thenStop();
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(
+            String.class,
+            command -> Effect().persist(command).thenRun(kept -> stored.complete(true)).thenStop())
+        .build();
   }
 
   @Override
   public EventHandler<String, String> eventHandler() {
-    return (state, event) -> state;
+    return newEventHandlerBuilder()
+        .forAnyState()
+        .onEvent(String.class, (state, event) -> state)
+        .build();
   }
 
   @Override

@@ -184,7 +184,12 @@ final class NodeParts {
   /** The parts that the requests of the warm-up pass. */
   WarmUp.Node warmUp() {
     return new WarmUp.Node(
-        node.actors(), node.loops(), node.dispatchers(), node.streams(), services.environment());
+        node.actors(),
+        node.loops(),
+        node.dispatchers(),
+        node.streams(),
+        services.environment(),
+        plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()));
   }
 
   NodeVitals vitals() {

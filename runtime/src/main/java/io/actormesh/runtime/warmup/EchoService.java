@@ -12,9 +12,12 @@ final class EchoService {
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("actormesh-warm-up", Command.class);
 
+  /** The component of all its messages by which it can be keyed. */
+  static final String KEY = "name";
+
   /** As JSON, what the operation {@code echo} takes. */
   static final String JSON =
-      "{\"text\":\"warm-up\",\"items\":[{\"name\":\"one\",\"count\":1,\"price\":0.5}]}";
+      "{\"name\":\"warm-up\",\"items\":[{\"name\":\"one\",\"count\":1,\"price\":0.5}]}";
 
   /** How each reply ends as JSON, and no part of one. */
   static final String JSON_END = "}]}";
@@ -25,7 +28,7 @@ final class EchoService {
   sealed interface Command {}
 
   /** Messages of people are no shorter, and have lists and numbers. */
-  record Echo(String text, List<Item> items, ActorRef<Echoed> replyTo) implements Command {}
+  record Echo(String name, List<Item> items, ActorRef<Echoed> replyTo) implements Command {}
 
   /** What comes from a path and a query. */
   record Find(String name, int count, ActorRef<Echoed> replyTo) implements Command {}
@@ -39,7 +42,7 @@ final class EchoService {
         .onMessage(
             Echo.class,
             echo -> {
-              echo.replyTo().tell(new Echoed(echo.text(), echo.items()));
+              echo.replyTo().tell(new Echoed(echo.name(), echo.items()));
               return Behaviors.same();
             })
         .onMessage(

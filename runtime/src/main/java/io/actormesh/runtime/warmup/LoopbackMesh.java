@@ -11,12 +11,15 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.cluster.EndpointDirectory;
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.resilience.EjectionListener;
 import io.actormesh.router.resilience.OutlierDetector;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.HostStreams;
+import io.actormesh.runtime.host.KeyedPlace;
+import io.actormesh.runtime.host.KeyedSettings;
 import io.actormesh.runtime.link.LinkEnvironment;
 import io.actormesh.runtime.link.LinkObserver;
 import io.actormesh.runtime.link.LinkPeer;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A caller and a node that hosts {@link EchoService}, both in this process, with a link over
@@ -49,13 +53,23 @@ final class LoopbackMesh {
   private static final NodeId CALLED = new NodeId(HOST + ":2", 1);
   private static final Duration READER = Duration.ofSeconds(1);
 
+  private static final KeyedSettings KEYS = new KeyedSettings(1, Duration.ofMinutes(1), 100, 64);
+
+  /** Null if the service has a single instance. */
+  private final @Nullable KeyedPlace place;
+
   private final CallMetrics metrics;
   private final Host host;
   private final NettyLinkTransport transport;
   private final Clients clients;
 
-  /** Listens on a free port. */
-  LoopbackMesh(WarmUp.Node node) {
+  /**
+   * Listens on a free port.
+   *
+   * @param keyed whether the service has an actor for each key
+   */
+  LoopbackMesh(WarmUp.Node node, boolean keyed) {
+    this.place = keyed ? holdingAllKeys() : null;
     ClientEnvironment own = node.clients();
     // Without system properties, which may name groups of the application's configuration.
     ConfiguredPolicies policies =
@@ -84,7 +98,7 @@ final class LoopbackMesh {
             host);
     EndpointDirectory endpoints =
         new EndpointDirectory(
-            registry(),
+            registry(place),
             new Balancers(own.node().random()),
             service -> new OutlierDetector(own.node().random(), EjectionListener.NONE),
             service -> policies.of(service).current().route(policies.groups()),
@@ -116,9 +130,17 @@ final class LoopbackMesh {
     return new LinkPeer("warm-up", CALLED.address(), CALLED.incarnation(), HOST, port);
   }
 
-  private static RegistrySnapshot registry() {
+  private static KeyedPlace holdingAllKeys() {
+    KeyedPlace place = new KeyedPlace(EchoService.KEY, KEYS, () -> true, false);
+    place.hold(0);
+    return place;
+  }
+
+  private static RegistrySnapshot registry(@Nullable KeyedPlace place) {
     String service = EchoService.CONTRACT.name();
-    InstanceEntry instance = new InstanceEntry(0, InstanceState.READY, 1);
+    Map<String, String> labels =
+        place == null ? Map.of() : Map.of(HeldPartitions.LABEL, place.partitions().text());
+    InstanceEntry instance = new InstanceEntry(0, InstanceState.READY, "", 0, 1, labels);
     return RegistrySnapshot.of(
         1,
         CALLER,
@@ -139,7 +161,9 @@ final class LoopbackMesh {
 
   /** Completes when the service takes calls. */
   CompletionStage<?> serve() {
-    return host.host(EchoService.CONTRACT, EchoService::create);
+    return place == null
+        ? host.host(EchoService.CONTRACT, EchoService::create)
+        : host.hostKeyed(EchoService.CONTRACT, place, key -> EchoService.create());
   }
 
   CallMetrics metrics() {

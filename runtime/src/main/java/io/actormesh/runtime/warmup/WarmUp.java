@@ -53,22 +53,28 @@ public final class WarmUp {
   /** Between bursts, one at a time: that leaves a processor to the compiler. */
   private static final int SINGLE = 50;
 
+  /** Enough that the code which makes the actor of a key is compiled, too. */
+  private static final int KEYS = 50;
+
   /**
    * The parts of the node that requests pass.
    *
    * @param clients how its clients are made
+   * @param keyed whether it hosts a service with an actor for each key
    */
   public record Node(
       ActorSystem<Void> system,
       LinkLoops loops,
       HostDispatchers dispatchers,
       StreamRunner streams,
-      ClientEnvironment clients) {}
+      ClientEnvironment clients,
+      boolean keyed) {}
 
   private final Node node;
   private final Ticker ticker;
   private final long beganNanos;
   private final CompletableFuture<Done> done = new CompletableFuture<>();
+  private int rounds;
   private int served;
   private volatile boolean stopped;
   private volatile Predicate<Duration> enough = passed -> false;
@@ -131,7 +137,7 @@ public final class WarmUp {
   }
 
   private void round(long until, @Nullable Supplier<IngressSettings> ingress) throws Exception {
-    LoopbackMesh mesh = new LoopbackMesh(node);
+    LoopbackMesh mesh = new LoopbackMesh(node, node.keyed() && rounds++ % 2 == 0);
     try {
       await(mesh.serve());
       if (ingress == null) {
@@ -144,11 +150,12 @@ public final class WarmUp {
     }
   }
 
-  private static Requester caller(LoopbackMesh mesh) {
+  private Requester caller(LoopbackMesh mesh) {
     ServiceClient<EchoService.Command> client = mesh.clients().client(EchoService.CONTRACT);
     List<Item> items = List.of(new Item("one", 1, 0.5));
     return () -> {
-      CompletionStage<Echoed> reply = client.ask(replyTo -> new Echo("warm-up", items, replyTo));
+      String name = "warm-up-" + served % KEYS;
+      CompletionStage<Echoed> reply = client.ask(replyTo -> new Echo(name, items, replyTo));
       return () -> await(reply);
     };
   }

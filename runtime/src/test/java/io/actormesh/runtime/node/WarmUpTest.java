@@ -62,6 +62,35 @@ class WarmUpTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void requestsPassTheActorsOfKeysTooOnANodeThatHostsAKeyedService(boolean http) throws Exception {
+    Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
+    StartedParts started = new StartedParts(part -> {});
+    NodePlan plan =
+        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+    try {
+      WarmUp.Node plain = new NodeParts(plan, started).warmUp();
+      WarmUp.Node keyed =
+          new WarmUp.Node(
+              plain.system(),
+              plain.loops(),
+              plain.dispatchers(),
+              plain.streams(),
+              plain.clients(),
+              true);
+      WarmUp warmUp =
+          WarmUp.start(keyed, Duration.ofHours(1), http ? () -> IngressStart.settings(plan) : null);
+      AtomicInteger rounds = new AtomicInteger();
+      warmUp.endWhen(passed -> rounds.incrementAndGet() > 2);
+
+      warmUp.whenDone().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    } finally {
+      started.end().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    }
+    assertThat(lines.list).singleElement().asString().contains("Warmed up");
+  }
+
   @Test
   void aWarmUpThatFailsIsAWarningAndNotTheEndOfTheStart() throws Exception {
     Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
