@@ -28,6 +28,12 @@ public final class JdbcStateStore implements StateStore {
   /** The plugin quotes the names of its tables for H2, but not in all of its statements. */
   private static final String ANY_CASE = "CASE_INSENSITIVE_IDENTIFIERS";
 
+  /**
+   * Events that come while all transactions that write are open go into the next one together. With
+   * few of them a busy node commits less often, and has connections left for actors that recover.
+   */
+  private static final int CONNECTIONS_PER_WRITER = 10;
+
   /** Made by {@link java.util.ServiceLoader}. */
   public JdbcStateStore() {}
 
@@ -74,6 +80,8 @@ public final class JdbcStateStore implements StateStore {
     values.put(DurableStatePlugin.ID + ".class", DurableStatePlugin.class.getName());
     PLUGINS.forEach(plugin -> values.put(plugin + ".use-shared-db", "slick"));
     values.put("jdbc-journal.circuit-breaker", DatabaseBreaker.SETTINGS);
+    values.put(
+        "jdbc-journal.parallelism", Math.max(1, settings.connections() / CONNECTIONS_PER_WRITER));
     values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
     values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
     values.put(SHARED + ".profile", database.profile());
