@@ -2,10 +2,15 @@ package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,17 +27,7 @@ class KeyedShutdownTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void theLastNodesDoNotWaitForAnotherToTakeTheirKeys(int nodes) {
-    try (MeshCluster mesh =
-        MeshCluster.builder()
-            .nodes(nodes)
-            .config(TIMEOUTS)
-            .each(
-                (node, place) ->
-                    node.host(
-                        Account.CONTRACT,
-                        Placement.keyed("account"),
-                        account -> Account.create(account, place)))
-            .start()) {
+    try (MeshCluster mesh = mesh(nodes)) {
       mesh.awaitVisible("account", nodes);
       CompletableFuture<?>[] ends =
           IntStream.range(0, nodes).mapToObj(mesh::node).toList().stream()
@@ -40,5 +35,45 @@ class KeyedShutdownTest {
               .toArray(CompletableFuture[]::new);
       assertThat(CompletableFuture.allOf(ends)).succeedsWithin(40, SECONDS);
     }
+  }
+
+  @Test
+  void aNodeEndsSoonIfTheOneThatTakesItsKeysBeginsToDrainToo() {
+    try (MeshCluster mesh = mesh(2)) {
+      mesh.awaitVisible("account", 2);
+      MeshNode first = mesh.node(0);
+      MeshNode second = mesh.node(1);
+      CompletableFuture<?> firstEnd = first.drain().toCompletableFuture();
+      await()
+          .atMost(40, SECONDS)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> partitions(second) > 3);
+
+      CompletableFuture<?> secondEnd = second.drain().toCompletableFuture();
+
+      assertThat(CompletableFuture.allOf(firstEnd, secondEnd)).succeedsWithin(40, SECONDS);
+    }
+  }
+
+  private static int partitions(MeshNode node) {
+    return node.services().lookup("account").stream()
+        .filter(endpoint -> endpoint.endpoint().startsWith(node.name() + "/"))
+        .map(endpoint -> endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+        .flatMap(label -> HeldPartitions.parse(label).stream())
+        .mapToInt(one -> one.held().cardinality())
+        .sum();
+  }
+
+  private static MeshCluster mesh(int nodes) {
+    return MeshCluster.builder()
+        .nodes(nodes)
+        .config(TIMEOUTS)
+        .each(
+            (node, place) ->
+                node.host(
+                    Account.CONTRACT,
+                    Placement.keyed("account"),
+                    account -> Account.create(account, place)))
+        .start();
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.jspecify.annotations.Nullable;
 
@@ -168,5 +169,17 @@ final class KeyedService {
               }
               return done;
             });
+  }
+
+  /**
+   * Ends the shard region, unless it has partitions to give to another node. By itself it would
+   * wait until every partition that it has asked for is somewhere, which none will be if the other
+   * nodes have begun to drain meanwhile.
+   */
+  void drained(RegistrySnapshot snapshot) {
+    ActorRef shards = region;
+    if (shards != null && (places.isEmpty() || !takenElsewhere(snapshot))) {
+      shards.tell(PoisonPill.getInstance(), ActorRef.noSender());
+    }
   }
 }

@@ -325,4 +325,10 @@ final class KeyedServices {
             .toArray(CompletableFuture[]::new);
     return CompletableFuture.allOf(moves).thenApply(over -> Done.getInstance());
   }
+
+  /** The host has drained: sharding has nothing left to do here. */
+  void drained() {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    services.values().forEach(service -> service.drained(snapshot));
+  }
 }

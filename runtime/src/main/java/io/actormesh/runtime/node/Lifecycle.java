@@ -232,7 +232,8 @@ final class Lifecycle {
         // Single services are served until another node has them; so it must leave already now.
         .thenCompose(closed -> parts.singles().handOver(left(end)))
         // Nothing new can come: what is queued goes elsewhere, what runs finishes.
-        .thenCompose(closed -> parts.host().drain(left(end)));
+        .thenCompose(closed -> parts.host().drain(left(end)))
+        .thenRun(parts.keyed()::drained);
   }
 
   private Duration left(long endNanos) {
