@@ -2,19 +2,21 @@ package io.actormesh.benchmarks.ingress;
 
 import io.actormesh.benchmarks.calls.Backends;
 import io.actormesh.benchmarks.calls.CpuMeter;
+import io.actormesh.benchmarks.calls.JvmMeter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * The ingress, before an instance on the same node and before two other JVMs, beside a bare Pekko
- * HTTP server that answers the same bytes itself; over HTTP/1.1 and HTTP/2. CPU per request is that
- * of all JVMs that serve the contender, without JIT threads. Arguments: seconds of each round
- * (default 6), rounds (default 3). Needs wrk and h2load, and Linux.
+ * HTTP server that answers the same bytes itself; over HTTP/1.1 and HTTP/2. CPU and allocation per
+ * request are those of all processes that serve the contender, without JIT threads. Arguments:
+ * seconds of each round (default 6), rounds (default 3). Needs wrk and h2load, and Linux.
  */
 public final class IngressBenchmark {
 
@@ -24,12 +26,35 @@ public final class IngressBenchmark {
   /** What the others are compared with; the rows below it say what differs from it by itself. */
   private static final String BARE = "bare Pekko HTTP";
 
+  /** A contender is warm when its compilers work for less than this part of a run. */
+  private static final double COMPILING = 0.1;
+
+  private static final int WARM_UP_SECONDS = 2;
+  private static final int MOST_WARM_UPS = 60;
+
   private IngressBenchmark() {}
 
-  /** What is asked, and the processes that answer. */
-  private record Contender(String name, LoadTool tool, String url, List<Long> pids) {}
+  /** The processes that answer, and those of them that are JVMs. */
+  private record Servers(List<Long> pids, List<JvmMeter> jvms) {
 
-  private record Sample(LoadTool.Load load, double perSecond, double cpuMicros) {}
+    static Servers of(List<Process> jvms, List<Long> others) throws Exception {
+      Servers all = new Servers(new ArrayList<>(others), new ArrayList<>());
+      for (Process jvm : jvms) {
+        all.pids().add(jvm.pid());
+        all.jvms().add(JvmMeter.of(jvm));
+      }
+      return all;
+    }
+
+    long sum(ToLongFunction<JvmMeter> figure) {
+      return jvms.stream().mapToLong(figure).sum();
+    }
+  }
+
+  /** What is asked, and who answers. */
+  private record Contender(String name, LoadTool tool, String url, Servers servers) {}
+
+  private record Sample(LoadTool.Load load, double perSecond, double cpuMicros, double bytes) {}
 
   public static void main(String[] arguments) throws Exception {
     List<String> missing =
@@ -42,7 +67,7 @@ public final class IngressBenchmark {
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
     List<Contender> contenders = start();
     for (Contender contender : contenders) {
-      contender.tool().run(contender.url(), seconds);
+      warmUp(contender);
     }
     List<List<Sample>> samples = new ArrayList<>();
     contenders.forEach(contender -> samples.add(new ArrayList<>()));
@@ -60,19 +85,21 @@ public final class IngressBenchmark {
     Backends.Running local = Backends.run(HttpServers.class, "local");
     Backends.Running remote = Backends.run(HttpServers.class, "remote");
     int seed = Integer.parseInt(remote.said().split(" ", -1)[1]);
-    List<Process> backends = Backends.start("mesh", seed);
-    List<Long> behind = new ArrayList<>(List.of(remote.process().pid()));
-    backends.forEach(backend -> behind.add(backend.pid()));
+    List<Process> three = new ArrayList<>(Backends.start("mesh", seed));
+    three.add(remote.process());
+    Servers behind = Servers.of(three, List.of());
+    Servers alone = Servers.of(List.of(local.process()), List.of());
+    Servers plain = Servers.of(List.of(bare.process()), List.of());
     Optional<BehindNginx> nginx = behindNginx();
     List<Contender> all = new ArrayList<>();
     for (LoadTool tool : LoadTool.values()) {
-      all.add(bare(BARE, tool, bare, 0));
-      all.add(bare("  with a header of its own", tool, bare, 1));
-      all.add(bare("  from another thread", tool, bare, 2));
+      all.add(bare(BARE, tool, bare, 0, plain));
+      all.add(bare("  with a header of its own", tool, bare, 1, plain));
+      all.add(bare("  from another thread", tool, bare, 2, plain));
       for (String execution : List.of("pool", "loop")) {
         String path = "/" + execution;
         String kind = execution.equals("pool") ? ", dispatcher" : ", event loop";
-        all.add(contender("same node" + kind, tool, local, path, List.of(local.process().pid())));
+        all.add(contender("same node" + kind, tool, local, path, alone));
         all.add(contender("other nodes" + kind, tool, remote, path, behind));
       }
       nginx.ifPresent(one -> all.add(one.contender(tool)));
@@ -92,31 +119,31 @@ public final class IngressBenchmark {
     Nginx nginx =
         Nginx.before(servers.stream().map(each -> each.said().split(" ", -1)[0]).toList());
     Backends.await("nginx's workers", () -> nginx.pids().size() > 1);
-    List<Long> pids = new ArrayList<>(nginx.pids());
-    servers.forEach(each -> pids.add(each.process().pid()));
-    return Optional.of(new BehindNginx(nginx, pids));
+    List<Process> jvms = servers.stream().map(Backends.Running::process).toList();
+    return Optional.of(new BehindNginx(nginx, Servers.of(jvms, nginx.pids())));
   }
 
-  private record BehindNginx(Nginx nginx, List<Long> pids) {
+  private record BehindNginx(Nginx nginx, Servers servers) {
 
     Contender contender(LoadTool tool) {
       String url = "http://127.0.0.1:" + nginx.port(tool) + "/" + QUERY;
-      return new Contender("nginx before two bare", tool, url, pids);
+      return new Contender("nginx before two bare", tool, url, servers);
     }
   }
 
   private static Contender contender(
-      String name, LoadTool tool, Backends.Running server, String path, List<Long> pids) {
+      String name, LoadTool tool, Backends.Running server, String path, Servers servers) {
     String port = server.said().split(" ", -1)[0];
-    return new Contender(name, tool, "http://127.0.0.1:" + port + path + QUERY, pids);
+    return new Contender(name, tool, "http://127.0.0.1:" + port + path + QUERY, servers);
   }
 
-  private static Contender bare(String name, LoadTool tool, Backends.Running server, int port) {
+  private static Contender bare(
+      String name, LoadTool tool, Backends.Running server, int port, Servers servers) {
     return new Contender(
         name,
         tool,
         "http://127.0.0.1:" + server.said().split(" ", -1)[port] + "/" + QUERY,
-        List.of(server.process().pid()));
+        servers);
   }
 
   private static void awaitAnswers(List<Contender> contenders) throws InterruptedException {
@@ -136,16 +163,33 @@ public final class IngressBenchmark {
     }
   }
 
+  /** Runs until its code is compiled. Its cost does not tell: that stays level for a while. */
+  private static void warmUp(Contender contender) throws Exception {
+    for (int i = 0; i < MOST_WARM_UPS; i++) {
+      long before = contender.servers().sum(JvmMeter::compileMillis);
+      contender.tool().run(contender.url(), WARM_UP_SECONDS);
+      long compiled = contender.servers().sum(JvmMeter::compileMillis) - before;
+      if (compiled < COMPILING * WARM_UP_SECONDS * 1000) {
+        return;
+      }
+    }
+  }
+
   private static Sample measure(Contender contender, int seconds) throws Exception {
-    double before = CpuMeter.seconds(contender.pids());
+    Servers servers = contender.servers();
+    long allocated = servers.sum(JvmMeter::allocatedBytes);
+    double before = CpuMeter.seconds(servers.pids());
     LoadTool.Load load = contender.tool().run(contender.url(), seconds);
-    double cpu = CpuMeter.seconds(contender.pids()) - before;
-    return new Sample(load, load.requests() / seconds, cpu * 1e6 / load.requests());
+    double cpu = CpuMeter.seconds(servers.pids()) - before;
+    double bytes = servers.sum(JvmMeter::allocatedBytes) - allocated;
+    return new Sample(
+        load, load.requests() / seconds, cpu * 1e6 / load.requests(), bytes / load.requests());
   }
 
   private static void print(List<Contender> contenders, List<List<Sample>> samples) {
-    String row = "%-9s %-28s %8s %8s %8s %12s %8s %7s%n";
-    System.out.printf(row, "", "", "req/s", "p50 ms", "p99 ms", "CPU us/req", "of bare", "failed");
+    String row = "%-9s %-28s %8s %8s %8s %12s %8s %8s %7s%n";
+    System.out.printf(
+        row, "", "", "req/s", "p50 ms", "p99 ms", "CPU us/req", "of bare", "bytes", "failed");
     double bare = 0;
     for (int i = 0; i < contenders.size(); i++) {
       Contender contender = contenders.get(i);
@@ -162,6 +206,7 @@ public final class IngressBenchmark {
           text("%.2f", median.load().p99()),
           text("%.1f", median.cpuMicros()),
           text("%.2f", median.cpuMicros() / bare),
+          text("%.0f", median.bytes()),
           text("%.0f", all.stream().mapToDouble(sample -> sample.load().failed()).sum()));
     }
   }
