@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Adds things to carts all the time, each of them once, and knows what must be there. */
 final class CartLoad {
@@ -32,6 +33,9 @@ final class CartLoad {
       return !failure.isEmpty();
     }
   }
+
+  /** To wake for each call would take processor time from the nodes, which share the machine. */
+  private static final int MOST_TICKS_PER_SECOND = 100;
 
   private final ServiceClient<Cart.Command> carts;
   private final String name;
@@ -50,7 +54,13 @@ final class CartLoad {
     this.carts = carts;
     this.name = name;
     this.number = number;
-    var unused = clock.scheduleAtFixedRate(this::add, 0, 1_000_000 / callsPerSecond, MICROSECONDS);
+    int atOnce = Math.max(1, callsPerSecond / MOST_TICKS_PER_SECOND);
+    var unused =
+        clock.scheduleAtFixedRate(
+            () -> IntStream.range(0, atOnce).forEach(each -> add()),
+            0,
+            1_000_000L * atOnce / callsPerSecond,
+            MICROSECONDS);
   }
 
   private void add() {

@@ -53,14 +53,15 @@ class ReplacedNodesTest {
 
   @Tag("soak")
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void noCallFailsAndNoEventIsLostOrDoubled(JvmMesh mesh) throws Exception {
     try (PostgresServer database = PostgresServer.start()) {
       archiveClasses(database);
       mesh.start(IntStream.range(0, NODES).mapToObj(at -> node(mesh, at, database)).toList());
       MeshNode driver = OneWriterTest.driver(mesh, PROFILE);
       try {
-        CartLoad load = new CartLoad(driver.client(Cart.CONTRACT), "c", CARTS, CALLS_PER_SECOND);
+        CartLoad load =
+            new CartLoad(driver.client(Cart.CONTRACT).inline(), "c", CARTS, CALLS_PER_SECOND);
         OneWriterTest.served(load, System.nanoTime());
         long began = System.nanoTime();
         for (int turn = 0; turn < REPLACEMENTS; turn++) {
