@@ -60,6 +60,14 @@ final class LeaseState {
   }
 
   /**
+   * Whether a member is to be asked without delay. One that has just joined may be part of the
+   * majority as soon as it is up, and the lease would be lost before its turn came.
+   */
+  boolean isNew(Member other) {
+    return other.reachable() && !confirmedAt.containsKey(other.id());
+  }
+
+  /**
    * Looks at the members once more; to be called several times within {@code doubt}.
    *
    * @param awake the time that the process has not stood still: after a pause it doubts from when

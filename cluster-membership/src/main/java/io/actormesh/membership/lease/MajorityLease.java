@@ -124,12 +124,14 @@ public final class MajorityLease {
     LeaseState.Standing standing = state.look(members, now, awake.getAsLong());
     until = state.until(members, now);
     publish(standing, now);
-    if (now - askedAt >= terms.term().toMillis() / ASKS_PER_TERM) {
+    boolean due = now - askedAt >= terms.term().toMillis() / ASKS_PER_TERM;
+    if (due) {
       askedAt = now;
-      members.members().stream()
-          .filter(member -> !member.id().equals(members.self()))
-          .forEach(member -> ask(member, members, now));
     }
+    members.members().stream()
+        .filter(member -> !member.id().equals(members.self()))
+        .filter(member -> due || state.isNew(member))
+        .forEach(member -> ask(member, members, now));
   }
 
   private void publish(LeaseState.Standing standing, long now) {

@@ -89,6 +89,17 @@ class LeaseStateTest {
   }
 
   @Test
+  void aMemberThatCanBeReachedIsAskedWithoutDelayUntilItHasConfirmedOnce() {
+    MembershipView three = view("1 2 -3");
+    assertThat(lease.isNew(three.member(id("2")).orElseThrow())).isTrue();
+    assertThat(lease.isNew(three.member(id("3")).orElseThrow())).isFalse();
+
+    lease.confirmed(id("2"), 0);
+
+    assertThat(lease.isNew(three.member(id("2")).orElseThrow())).isFalse();
+  }
+
+  @Test
   void removalIsFinal() {
     assertThat(lease.look(view("1d 2 3"), 0, 0)).isEqualTo(Standing.HELD);
     assertThat(lease.look(view("1 2 3"), 0, 0)).isEqualTo(Standing.HELD);
