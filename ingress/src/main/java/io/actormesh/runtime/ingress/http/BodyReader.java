@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.http;
 import io.netty.buffer.ByteBuf;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
@@ -53,18 +54,19 @@ final class BodyReader {
 
   /** The rest cannot be read. */
   void fail(String why) {
-    fail(new EntityStreamException(new ErrorInfo(why, "")));
+    fail(() -> new EntityStreamException(new ErrorInfo(why, "")));
   }
 
-  /** The client has closed the connection, or reset the stream. */
+  /** The client has closed the connection, or the stream is over. */
   void truncate() {
-    fail(new ClosedChannelException());
+    fail(ClosedChannelException::new);
   }
 
-  private void fail(Exception cause) {
+  /** Makes the exception only if it is read: its stack trace costs a tenth of a request. */
+  private void fail(Supplier<Exception> cause) {
     if (!ended && stream != null) {
       ended = true;
-      stream.fail(cause);
+      stream.fail(cause.get());
     }
   }
 
