@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -43,19 +44,19 @@ final class ResponseHead {
     return headers;
   }
 
-  /** All headers. */
+  /** All headers. Names that are constants have their hashes for HPACK ready. */
   static Http2Headers http2(HttpResponse response, DateHeader dates, OptionalLong length) {
-    Http2Headers headers = new DefaultHttp2Headers();
-    headers.status(Integer.toString(response.status().intValue()));
+    Http2Headers headers = new DefaultHttp2Headers(false);
+    headers.status(HttpResponseStatus.valueOf(response.status().intValue()).codeAsText());
     for (HttpHeader header : response.getHeaders()) {
       headers.add(header.lowercaseName(), oneLine(header.value()));
     }
-    headers.set("date", dates.now());
+    headers.set(HttpHeaderNames.DATE, dates.now());
     if (hasBody(response)) {
       if (isTyped(response, length)) {
-        headers.set("content-type", type(response));
+        headers.set(HttpHeaderNames.CONTENT_TYPE, type(response));
       }
-      length.ifPresent(bytes -> headers.set("content-length", Long.toString(bytes)));
+      length.ifPresent(bytes -> headers.set(HttpHeaderNames.CONTENT_LENGTH, Long.toString(bytes)));
     }
     return headers;
   }
