@@ -82,6 +82,9 @@ public final class JdbcStateStore implements StateStore {
     values.put("jdbc-journal.circuit-breaker", DatabaseBreaker.SETTINGS);
     values.put(
         "jdbc-journal.parallelism", Math.max(1, settings.connections() / CONNECTIONS_PER_WRITER));
+    // Each actor has one write at a time, so their number bounds it. At this size it grows as
+    // needed.
+    values.put("jdbc-journal.bufferSize", Integer.MAX_VALUE);
     values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
     values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
     values.put(SHARED + ".profile", database.profile());

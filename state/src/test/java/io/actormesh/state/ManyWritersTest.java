@@ -1,0 +1,76 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.state.Cart.Contents;
+import io.actormesh.state.Cart.Drop;
+import io.actormesh.state.Cart.Show;
+import io.actormesh.testkit.MeshCluster;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Soak, as a busy machine would keep the table locked until the node gives the database up. */
+@Tag("soak")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class ManyWritersTest {
+
+  private static final int CARTS = 2_000;
+  private static final int AT_ONCE = 100;
+
+  /** No limit of calls in flight holds them back: such a call is over when its actor has it. */
+  @Test
+  void oneWayMessagesToThousandsOfKeysAreAllStoredWhenTheDatabaseIsSlow() throws Exception {
+    try (PostgresServer database = PostgresServer.start();
+        MeshCluster mesh = mesh(database)) {
+      ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
+      toAll(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
+
+      try (Connection other = DriverManager.getConnection(database.url(), "shop", "");
+          Statement lock = other.createStatement()) {
+        other.setAutoCommit(false);
+        lock.execute("lock table event_journal in exclusive mode");
+        toAll(id -> carts.tell(new Drop(id, "tea")));
+      }
+
+      toAll(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
+      assertThat(database.count("event_journal")).isEqualTo(CARTS);
+    }
+  }
+
+  private static MeshCluster mesh(PostgresServer database) {
+    return MeshCluster.builder()
+        .nodes(1)
+        .config(database.settings() + "actormesh.services.cart.deadline = 20 s")
+        .each(
+            (node, place) ->
+                node.host(
+                    Cart.CONTRACT,
+                    Placement.keyed("cartId").storing(Cart.Event.class, Contents.class),
+                    Cart::create))
+        .start();
+  }
+
+  private static void toAll(Function<String, CompletionStage<?>> call) throws Exception {
+    for (int first = 0; first < CARTS; first += AT_ONCE) {
+      List<String> ids = IntStream.range(first, first + AT_ONCE).mapToObj(at -> "c" + at).toList();
+      CompletableFuture.allOf(
+              ids.stream()
+                  .map(id -> call.apply(id).toCompletableFuture())
+                  .toArray(CompletableFuture[]::new))
+          .get(30, SECONDS);
+    }
+  }
+}
