@@ -222,7 +222,6 @@ final class KeyedActors<C> {
     KeyActor<C> actor = actors.get(retry.key());
     if (actor != null && actor.actor == null) {
       actor.take().forEach(delivery -> again(actor, delivery));
-      batch.send();
     }
     return Behaviors.same();
   }
@@ -231,6 +230,7 @@ final class KeyedActors<C> {
   private void again(KeyActor<C> actor, Delivery<C> delivery) {
     if (place.holds(actor.partition)) {
       deliver(actor, delivery);
+      batch.send();
     } else {
       refuse(delivery.call(), RefusalMessages.elsewhere(instance.service(), actor.key));
     }
@@ -310,7 +310,6 @@ final class KeyedActors<C> {
         again(actor, delivery);
       }
     }
-    batch.send();
     if (actor.actor == null && !actor.busy() && (cause == null || asked)) {
       actors.remove(actor.key);
     }
