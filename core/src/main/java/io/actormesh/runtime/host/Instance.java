@@ -46,13 +46,12 @@ final class Instance<C> {
   private final InstanceCalls<C> live;
   private final InstanceStreams streams;
   private final InstanceLoad load;
+  private final TokenIssuer tokens;
   private final InstanceAdmission<C> admission;
   private final AtomicReference<Lifecycle> lifecycle = new AtomicReference<>(Lifecycle.STARTING);
   private final AtomicLong restarts = new AtomicLong();
   private final AtomicLong unanswered = new AtomicLong();
-  private volatile @Nullable RunTokens tokens;
   private volatile boolean shown;
-  private volatile boolean halted;
 
   /** How many keys have an actor in memory. */
   private volatile int actors;
@@ -66,6 +65,7 @@ final class Instance<C> {
     live = new InstanceCalls<>(throttle.queue() + throttle.instanceInFlight());
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);
+    tokens = new TokenIssuer(service, load);
     admission = new InstanceAdmission<>(service, load, observer, queue);
   }
 
@@ -192,7 +192,7 @@ final class Instance<C> {
       call.listenForRecall();
     }
     service.host().sweeper().arm();
-    issueToken();
+    tokens.issue();
   }
 
   private @Nullable Refusal fullOfStreams() {
@@ -212,10 +212,7 @@ final class Instance<C> {
 
   /** A token was taken from the mailbox: the next call to run, started, if there is one. */
   @Nullable HostedCall<C> claim() {
-    RunTokens present = tokens;
-    if (present != null) {
-      present.used();
-    }
+    tokens.used();
     return claimNext();
   }
 
@@ -225,7 +222,7 @@ final class Instance<C> {
   }
 
   private @Nullable HostedCall<C> claimNext() {
-    if (!mayBegin()) {
+    if (!tokens.mayBegin()) {
       handBack(RefusalMessages.withoutRight(service.name()));
       return null;
     }
@@ -303,7 +300,7 @@ final class Instance<C> {
     if (call != null) {
       had(call);
     }
-    issueToken();
+    tokens.issue();
   }
 
   /** The actor's thread is done with a call. Returns how long it took, in nanoseconds. */
@@ -311,30 +308,6 @@ final class Instance<C> {
     long nanos = load.ran(call.startedNanos());
     queue.had(call, nanos);
     return nanos;
-  }
-
-  private void issueToken() {
-    RunTokens present = tokens;
-    if (present == null) {
-      return;
-    }
-    int runnable = Math.min(load.queue().calls(), load.permits().free());
-    // The actor of a keyed service takes many calls for one token.
-    int wanted = service.keyed() ? Math.min(1, runnable) : runnable;
-    // In this order: to know of the right, the clock has to be read.
-    if (present.outstanding() < wanted && mayBegin()) {
-      present.issue(wanted);
-    }
-  }
-
-  /** Whether the node has the right to run the service; if not, the sweeper looks again. */
-  private boolean mayBegin() {
-    boolean right = service.mayBegin();
-    // Written only when it changes: all threads of a call come by here.
-    if (halted == right) {
-      halted = !right;
-    }
-    return right;
   }
 
   // --- out
@@ -359,7 +332,7 @@ final class Instance<C> {
     queue.ended(call, outcome, now);
     service.limits().leave(call, outcome, now);
     load.permits().release(Work.ONE, outcome, call.startedNanos(), now);
-    issueToken();
+    tokens.issue();
   }
 
   void extraReply(boolean answeredBefore) {
@@ -375,9 +348,7 @@ final class Instance<C> {
     if (load.queue().calls() == 0 && load.permits().inFlight() == 0) {
       return false;
     }
-    if (halted) {
-      issueToken();
-    }
+    tokens.resume();
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> refuseLate(call, now));
     live.forEach(sweep);
     load.oldestArrived(sweep.oldestArrived());
@@ -404,7 +375,7 @@ final class Instance<C> {
 
   /** An actor has started and takes tokens. */
   void started(ActorRef<RunToken> actor) {
-    tokens = new RunTokens(actor);
+    tokens.open(actor);
     Lifecycle before =
         lifecycle.getAndUpdate(now -> now == Lifecycle.STOPPED ? now : Lifecycle.READY);
     if (before != Lifecycle.STOPPED) {
@@ -413,13 +384,13 @@ final class Instance<C> {
       show(draining ? InstanceChange.State.DRAINING : InstanceChange.State.READY);
       service.life().ready(id);
     }
-    issueToken();
+    tokens.issue();
   }
 
   /** The actor will take no more tokens: what waits goes elsewhere. */
   void leaving() {
     if (lifecycle.compareAndSet(Lifecycle.READY, Lifecycle.REPLACING)) {
-      tokens = null;
+      tokens.close();
       show(service.draining() ? InstanceChange.State.GONE : InstanceChange.State.REPLACED);
     } else {
       lifecycle.compareAndSet(Lifecycle.STARTING, Lifecycle.REPLACING);
@@ -454,7 +425,7 @@ final class Instance<C> {
   /** Given up for good: nothing remains. Returns how many accepted one-way calls were lost. */
   int stopped(Refusal why) {
     lifecycle.set(Lifecycle.STOPPED);
-    tokens = null;
+    tokens.close();
     show(InstanceChange.State.GONE);
     failStarted(why);
     handBack(RefusalMessages.draining(service.name()));
