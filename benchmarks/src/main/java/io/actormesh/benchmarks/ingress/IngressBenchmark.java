@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,28 +25,17 @@ public final class IngressBenchmark {
   /** What the others are compared with; the rows below it say what differs from it by itself. */
   private static final String BARE = "bare Pekko HTTP";
 
-  /** A contender is warm when its compilers work for less than this part of a run. */
-  private static final double COMPILING = 0.1;
-
   private static final int WARM_UP_SECONDS = 2;
-  private static final int MOST_WARM_UPS = 60;
 
   private IngressBenchmark() {}
 
   /** The processes that answer, and those of them that are JVMs. */
-  private record Servers(List<Long> pids, List<JvmMeter> jvms) {
+  private record Servers(List<Long> pids, JvmMeter jvms) {
 
     static Servers of(List<Process> jvms, List<Long> others) throws Exception {
-      Servers all = new Servers(new ArrayList<>(others), new ArrayList<>());
-      for (Process jvm : jvms) {
-        all.pids().add(jvm.pid());
-        all.jvms().add(JvmMeter.of(jvm));
-      }
-      return all;
-    }
-
-    long sum(ToLongFunction<JvmMeter> figure) {
-      return jvms.stream().mapToLong(figure).sum();
+      List<Long> pids = jvms.stream().map(Process::pid).toList();
+      return new Servers(
+          Stream.concat(pids.stream(), others.stream()).toList(), new JvmMeter(pids));
     }
   }
 
@@ -67,7 +55,10 @@ public final class IngressBenchmark {
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
     List<Contender> contenders = start();
     for (Contender contender : contenders) {
-      warmUp(contender);
+      contender
+          .servers()
+          .jvms()
+          .warmUp(WARM_UP_SECONDS, () -> contender.tool().run(contender.url(), WARM_UP_SECONDS));
     }
     List<List<Sample>> samples = new ArrayList<>();
     contenders.forEach(contender -> samples.add(new ArrayList<>()));
@@ -163,25 +154,13 @@ public final class IngressBenchmark {
     }
   }
 
-  /** Runs until its code is compiled. Its cost does not tell: that stays level for a while. */
-  private static void warmUp(Contender contender) throws Exception {
-    for (int i = 0; i < MOST_WARM_UPS; i++) {
-      long before = contender.servers().sum(JvmMeter::compileMillis);
-      contender.tool().run(contender.url(), WARM_UP_SECONDS);
-      long compiled = contender.servers().sum(JvmMeter::compileMillis) - before;
-      if (compiled < COMPILING * WARM_UP_SECONDS * 1000) {
-        return;
-      }
-    }
-  }
-
   private static Sample measure(Contender contender, int seconds) throws Exception {
     Servers servers = contender.servers();
-    long allocated = servers.sum(JvmMeter::allocatedBytes);
+    long allocated = servers.jvms().allocatedBytes();
     double before = CpuMeter.seconds(servers.pids());
     LoadTool.Load load = contender.tool().run(contender.url(), seconds);
     double cpu = CpuMeter.seconds(servers.pids()) - before;
-    double bytes = servers.sum(JvmMeter::allocatedBytes) - allocated;
+    double bytes = servers.jvms().allocatedBytes() - allocated;
     return new Sample(
         load, load.requests() / seconds, cpu * 1e6 / load.requests(), bytes / load.requests());
   }

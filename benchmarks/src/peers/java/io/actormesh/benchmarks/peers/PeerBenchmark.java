@@ -1,6 +1,7 @@
 package io.actormesh.benchmarks.peers;
 
 import io.actormesh.benchmarks.calls.CpuMeter;
+import io.actormesh.benchmarks.calls.JvmMeter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,63 +23,41 @@ public final class PeerBenchmark {
 
   private static final int[] OUTSTANDING = {64, 512, 1};
 
-  /** A contender is warm when its compilers work for less than this part of a run. */
-  private static final double COMPILING = 0.1;
-
-  private static final int MOST_WARM_UPS = 60;
-
   private record Row(
       double cpuMicros, double allocated, double p50, double p99, double perSecond, long failed) {}
 
-  private record Contender(Peer peer, PeerProcess caller, List<PeerProcess> all) {
+  private record Contender(Peer peer, PeerProcess caller, List<Long> pids, JvmMeter jvms) {
 
-    static Contender start(Peer peer) throws IOException {
+    static Contender start(Peer peer) throws Exception {
       PeerProcess one = new PeerProcess("serve", peer.name(), "0");
       PeerProcess other = new PeerProcess("serve", peer.name(), one.ready);
       PeerProcess caller = new PeerProcess("call", peer.name(), one.ready + "," + other.ready);
-      return new Contender(peer, caller, List.of(caller, one, other));
+      List<Long> pids = List.of(caller.pid(), one.pid(), other.pid());
+      return new Contender(peer, caller, pids, new JvmMeter(pids));
     }
 
     Row run(int outstanding, double seconds) throws IOException {
-      List<Long> pids = all.stream().map(PeerProcess::pid).toList();
-      double allocated = sum("allocated");
+      double allocated = jvms.allocatedBytes();
       double cpu = CpuMeter.seconds(pids);
       String[] result = caller.ask("run " + outstanding + " " + seconds).split(" ", -1);
       double calls = Double.parseDouble(result[0]);
       return new Row(
           (CpuMeter.seconds(pids) - cpu) * 1e6 / calls,
-          (sum("allocated") - allocated) / calls,
+          (jvms.allocatedBytes() - allocated) / calls,
           Double.parseDouble(result[2]),
           Double.parseDouble(result[3]),
           Double.parseDouble(result[4]),
           Long.parseLong(result[1]));
     }
 
-    private double sum(String figure) throws IOException {
-      double sum = 0;
-      for (PeerProcess process : all) {
-        sum += Double.parseDouble(process.ask(figure));
-      }
-      return sum;
-    }
-
-    /**
-     * Runs until its code is compiled. Its cost does not tell: that stays level for a while before.
-     */
-    void warmUp(int outstanding, double seconds) throws IOException {
-      for (int i = 0; i < MOST_WARM_UPS; i++) {
-        double before = sum("compiled");
-        run(outstanding, seconds);
-        if (sum("compiled") - before < COMPILING * seconds * 1000) {
-          return;
-        }
-      }
+    void warmUp(int outstanding, double seconds) throws Exception {
+      jvms.warmUp(seconds, () -> run(outstanding, seconds));
     }
   }
 
   private PeerBenchmark() {}
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws Exception {
     double seconds = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 4;
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
     List<String> names = Stream.of(arguments).skip(2).toList();
@@ -101,7 +80,7 @@ public final class PeerBenchmark {
   }
 
   private static Map<Peer, List<Row>> measure(
-      List<Contender> contenders, int outstanding, double seconds, int rounds) throws IOException {
+      List<Contender> contenders, int outstanding, double seconds, int rounds) throws Exception {
     Map<Peer, List<Row>> rows = new TreeMap<>();
     for (Contender contender : contenders) {
       contender.warmUp(outstanding, seconds);

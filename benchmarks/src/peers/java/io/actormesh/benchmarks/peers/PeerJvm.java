@@ -4,7 +4,6 @@ import io.actormesh.benchmarks.calls.ClosedLoop;
 import io.actormesh.benchmarks.calls.Echo;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +15,7 @@ import java.util.function.IntFunction;
 /**
  * A JVM of one contender: {@code serve <contender> <first port>} or {@code call <contender>
  * <ports>}. Obeys its standard input, a line each, and ends with it: {@code run <outstanding>
- * <seconds>} makes calls, {@code allocated} tells the bytes that its threads have allocated, {@code
- * compiled} the milliseconds that its compilers have worked.
+ * <seconds>} makes calls.
  */
 public final class PeerJvm {
 
@@ -45,35 +43,21 @@ public final class PeerJvm {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String order; (order = orders.readLine()) != null; ) {
       String[] words = order.split(" ", -1);
-      if (words[0].equals("run")) {
-        ClosedLoop.Result result =
-            ClosedLoop.run(calls, Integer.parseInt(words[1]), Double.parseDouble(words[2]));
-        answer(
-            String.format(
-                Locale.ROOT,
-                "%d %d %.1f %.1f %.0f",
-                result.latencyNanos().getTotalCount(),
-                result.failures(),
-                result.micros(50),
-                result.micros(99),
-                result.perSecond()));
-      } else if (words[0].equals("compiled")) {
-        answer(Long.toString(ManagementFactory.getCompilationMXBean().getTotalCompilationTime()));
-      } else {
-        answer(Long.toString(allocatedBytes()));
-      }
+      ClosedLoop.Result result =
+          ClosedLoop.run(calls, Integer.parseInt(words[1]), Double.parseDouble(words[2]));
+      answer(
+          String.format(
+              Locale.ROOT,
+              "%d %d %.1f %.1f %.0f",
+              result.latencyNanos().getTotalCount(),
+              result.failures(),
+              result.micros(50),
+              result.micros(99),
+              result.perSecond()));
     }
   }
 
   private static void answer(String text) {
     System.out.println(ANSWER + text);
-  }
-
-  /** Of the threads that live: those of a contender's pools do. */
-  private static long allocatedBytes() {
-    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-    return Arrays.stream(threads.getThreadAllocatedBytes(threads.getAllThreadIds()))
-        .filter(bytes -> bytes > 0)
-        .sum();
   }
 }
