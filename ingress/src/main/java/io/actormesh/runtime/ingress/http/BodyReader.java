@@ -62,7 +62,7 @@ final class BodyReader {
     fail(ClosedChannelException::new);
   }
 
-  /** Makes the exception only if it is read: its stack trace costs a tenth of a request. */
+  /** Makes the exception only if it is read: its stack trace costs a fifth of a request. */
   private void fail(Supplier<Exception> cause) {
     if (!ended && stream != null) {
       ended = true;
