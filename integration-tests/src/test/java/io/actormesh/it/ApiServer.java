@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.actormesh.test.UnusedPorts;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -33,15 +34,15 @@ final class ApiServer implements AutoCloseable {
   private static final String ADMIN = "admin-of-this-test";
 
   private final Path folder;
-  private final int port = InstalledServers.freePort();
+  private final int port = UnusedPorts.next();
   private final List<Process> processes = new ArrayList<>();
 
   private ApiServer(Path folder) throws IOException, GeneralSecurityException {
     this.folder = folder;
     Files.writeString(folder.resolve("tokens.csv"), ADMIN + ",admin,1,system:masters\n");
     Files.writeString(folder.resolve("accounts.pem"), keys());
-    int etcd = InstalledServers.freePort();
-    int peers = InstalledServers.freePort();
+    int etcd = UnusedPorts.next();
+    int peers = UnusedPorts.next();
     launch(
         "etcd",
         "--data-dir=etcd",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -127,7 +128,7 @@ class ApiServerTest {
       create(name, node.adminPort(), "gretter");
       nodes.add(launch(node));
     }
-    create("lost", InstalledServers.freePort(), "gretter");
+    create("lost", UnusedPorts.next(), "gretter");
     client.rbac().roleBindings().inNamespace(SHOP).withName("greeter-finds-nodes").delete();
 
     server.pause();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -33,11 +34,11 @@ final class ConsulAgent implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final Path folder;
   private final List<String> mode;
-  private final int http = InstalledServers.freePort();
-  private final int https = InstalledServers.freePort();
-  private final int dns = InstalledServers.freePort();
-  private final int serf = InstalledServers.freePort();
-  private final int server = InstalledServers.freePort();
+  private final int http = UnusedPorts.next();
+  private final int https = UnusedPorts.next();
+  private final int dns = UnusedPorts.next();
+  private final int serf = UnusedPorts.next();
+  private final int server = UnusedPorts.next();
   private @Nullable Process process;
 
   private ConsulAgent(Path parent, String... mode) throws IOException {

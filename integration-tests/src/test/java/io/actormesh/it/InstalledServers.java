@@ -1,21 +1,13 @@
 package io.actormesh.it;
 
 import java.io.File;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Servers that the tests run beside the nodes: their programs, and ports for them. */
+/** The programs of servers that the tests run beside the nodes. */
 final class InstalledServers {
-
-  private static final Random RANDOM = new Random();
 
   private InstalledServers() {}
 
@@ -34,22 +26,5 @@ final class InstalledServers {
         .map(place -> Path.of(place, name))
         .filter(Files::isExecutable)
         .findFirst();
-  }
-
-  /** Below those that the operating system gives to outgoing connections. */
-  static int freePort() {
-    return IntStream.generate(() -> 12_000 + RANDOM.nextInt(20_000))
-        .filter(InstalledServers::free)
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static boolean free(int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-      return true;
-    } catch (IOException taken) {
-      return false;
-    }
   }
 }

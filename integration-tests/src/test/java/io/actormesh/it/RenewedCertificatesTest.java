@@ -7,12 +7,11 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,8 +147,8 @@ class RenewedCertificatesTest {
   }
 
   private JvmNodeBuilder described(JvmMesh mesh, String name) {
-    int cluster = name.equals("one") ? seed(mesh) : freePort();
-    int link = freePort();
+    int cluster = name.equals("one") ? seed(mesh) : UnusedPorts.next();
+    int link = UnusedPorts.next();
     JvmNodeBuilder node =
         mesh.node(name)
             .env("MESH_SERVICES", "probe,relay")
@@ -249,13 +248,5 @@ class RenewedCertificatesTest {
 
   private static int seed(JvmMesh mesh) {
     return Integer.parseInt(mesh.seeds().substring(mesh.seeds().indexOf(':') + 1));
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException none) {
-      throw new IllegalStateException(none);
-    }
   }
 }

@@ -6,10 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.node.MeshNode;
-import java.io.IOException;
+import io.actormesh.test.UnusedPorts;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,7 +50,7 @@ class LateNodeTest {
       mesh.node(1).kill().toCompletableFuture().get(20, SECONDS);
       mesh.node(2).kill().toCompletableFuture().get(20, SECONDS);
 
-      adminPort.set(freePort());
+      adminPort.set(UnusedPorts.next());
       CompletableFuture<MeshNode> late = CompletableFuture.supplyAsync(mesh::start);
       await()
           .atMost(PATIENCE)
@@ -86,11 +84,5 @@ class LateNodeTest {
         HttpClient.newHttpClient()
             .send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
     return answer.statusCode() + " " + answer.body();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

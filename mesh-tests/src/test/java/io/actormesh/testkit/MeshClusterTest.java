@@ -1,6 +1,7 @@
 package io.actormesh.testkit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.Greeter.Greet;
 import io.actormesh.testkit.Greeter.Greeting;
 import java.io.IOException;
@@ -39,7 +41,7 @@ class MeshClusterTest {
   void nodesComeAndGoAndLeaveNothingBehind() throws Exception {
     List<Integer> ports;
     String name;
-    try (MeshCluster mesh = greeters(2).start()) {
+    try (MeshCluster mesh = greeters(2).environment(place -> portsThatStayFree()).start()) {
       name = mesh.node(0).system().name();
       mesh.awaitMembers(2);
       mesh.awaitVisible("greeter", 2);
@@ -101,6 +103,12 @@ class MeshClusterTest {
     assertThatThrownBy(() -> little.await("rain", () -> Optional.of("the sun shines")))
         .isInstanceOf(AssertionError.class)
         .hasMessage("Waited 50 ms for rain, but the sun shines");
+  }
+
+  /** Not 0: another process could get such a port as soon as the node has closed it. */
+  private static Map<String, String> portsThatStayFree() {
+    return Stream.of("MESH_PORT", "MESH_LINK_PORT", "MESH_HTTP_PORT", "MESH_ADMIN_PORT")
+        .collect(toMap(name -> name, name -> Integer.toString(UnusedPorts.next())));
   }
 
   private static Stream<Integer> ports(MeshNode node) {

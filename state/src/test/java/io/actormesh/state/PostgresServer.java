@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.actormesh.test.UnusedPorts;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +52,7 @@ final class PostgresServer implements AutoCloseable {
             "postgres",
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwxrwx")));
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    PostgresServer server = new PostgresServer(bin.orElseThrow(), folder, freePort());
+    PostgresServer server = new PostgresServer(bin.orElseThrow(), folder, UnusedPorts.next());
     Process made =
         server.run("initdb", "-D", server.data(), "-U", "shop", "-A", "trust", "-E", "UTF8", "-N");
     assertThat(made.waitFor(120, SECONDS)).isTrue();
@@ -83,12 +82,6 @@ final class PostgresServer implements AutoCloseable {
         .filter(place -> Files.isExecutable(place.resolve("initdb")))
         .filter(place -> Files.isExecutable(place.resolve("postgres")))
         .findFirst();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private String data() {

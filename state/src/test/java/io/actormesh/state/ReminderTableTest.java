@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.StateSettings;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.actormesh.test.UnusedPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,10 +78,7 @@ class ReminderTableTest {
 
   @Test
   void aDatabaseThatIsAwayIsToldWithItsReason() throws Exception {
-    int closed;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      closed = free.getLocalPort();
-    }
+    int closed = UnusedPorts.next();
     ReminderStore store =
         ReminderTable.of(
             "jdbc:postgresql://127.0.0.1:" + closed + "/none",

@@ -14,9 +14,8 @@ import io.actormesh.membership.formation.BootstrapRoute;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,7 +163,7 @@ class DiscoveryTest {
 
   private void formByAddressRecords() throws IOException {
     DnsServer dns = dns();
-    int admin = freePort();
+    int admin = UnusedPorts.next();
     String discovery = "method = dns, name = mesh.test, contact-port = " + admin + nameserver(dns);
     List<Joining> started = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
@@ -233,12 +232,6 @@ class DiscoveryTest {
     Joining node = Joining.create("node-" + nodes.size(), discovery, host, adminPort, "");
     nodes.add(node.node);
     return node;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static JoinFailedException failureOf(CompletionStage<?> stage) {

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.test.OpenSsl;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.actormesh.test.UnusedPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +26,7 @@ class KubernetesApiTest {
   void anApiThatIsAwayIsToldWithItsAddress() throws Exception {
     OpenSsl.in(folder).authority("ca");
     Files.writeString(folder.resolve("token"), "of the pod");
-    int closed = closedPort();
+    int closed = UnusedPorts.next();
 
     CompletableFuture<?> pods = api("127.0.0.1", closed).pods("shop", "app=greeter", TIMEOUT);
 
@@ -76,11 +74,5 @@ class KubernetesApiTest {
                     "api-token-path", folder.resolve("token").toString()))
             .withFallback(ConfigFactory.load().getConfig("pekko.discovery.kubernetes-api")),
         environment);
-  }
-
-  private static int closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

@@ -21,6 +21,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,7 +88,7 @@ class ExternalClientTest {
 
   @Test
   void aPlaceThatCannotBeConnectedToIsPassedOver() throws IOException {
-    ExternalClient client = client("", live(), closedPort());
+    ExternalClient client = client("", live(), UnusedPorts.next());
     for (int i = 0; i < 20; i++) {
       assertThat(done(client.send("/", request -> request.POST(BodyPublishers.noBody()))).status())
           .isEqualTo(200);
@@ -97,7 +98,8 @@ class ExternalClientTest {
   @Test
   void nothingWasSentIfNoPlaceCanBeConnectedTo() throws IOException {
     MeshFailure failure =
-        failure(client("", closedPort(), closedPort()).send("/", HttpRequest.Builder::GET));
+        failure(
+            client("", UnusedPorts.next(), UnusedPorts.next()).send("/", HttpRequest.Builder::GET));
     assertThat(failure).isInstanceOf(NoRoute.class);
     assertThat(failure.attempts()).hasSize(2);
     assertThat(failure.started()).isEqualTo(Started.NO);
@@ -219,12 +221,6 @@ class ExternalClientTest {
 
   private int live() {
     return server.getAddress().getPort();
-  }
-
-  private static int closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private ExternalClient client(String settings, Integer... ports) {

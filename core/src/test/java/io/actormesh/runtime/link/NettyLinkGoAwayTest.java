@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.actormesh.runtime.link.frame.FrameType;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -61,8 +62,10 @@ class NettyLinkGoAwayTest {
   @Test
   void thePortOfAClosedNodeIsFreeAtOnce() throws IOException {
     for (int i = 0; i < 20; i++) {
-      try (NettyNode leaving = new NettyNode("leaving", 13)) {
-        int port = leaving.transport().boundPort();
+      int port = UnusedPorts.next();
+      try (NettyNode leaving =
+          new NettyNode(
+              "leaving", 13, settings -> settings.withPort(port), MembershipGate.open())) {
         assertThat(leaving.transport().close(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
         try (ServerSocket next = new ServerSocket(port, 5, InetAddress.getLoopbackAddress())) {
           assertThat(next.getLocalPort()).isEqualTo(port);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -100,10 +101,7 @@ class NettyLinkHandshakeTest {
 
   @Test
   void callsToAPortWhereNobodyListensFailAtOnce() throws IOException {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      free = socket.getLocalPort();
-    }
+    int free = UnusedPorts.next();
     awaitEnd(say(server.peerAt(free)), "NOT_CONNECTED not started");
     await().until(() -> client.transport().to(server.peerAt(free)).state() == LinkState.DOWN);
     awaitEnd(say(server.peerAt(free)), "NOT_CONNECTED not started");

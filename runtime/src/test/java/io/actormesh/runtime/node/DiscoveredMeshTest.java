@@ -8,9 +8,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.test.OpenSsl;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ class DiscoveredMeshTest {
 
   @Test
   void nodesThatADiscoveryNamesBecomeOneMesh(@TempDir Path folder) throws Exception {
-    List<Integer> ports = freePorts(3);
+    List<Integer> ports = Stream.generate(UnusedPorts::next).limit(3).toList();
     int apart = ports.get(0);
     List<CompletableFuture<MeshNode>> starting = new ArrayList<>();
     starting.add(start(ports, 0, https(folder) + "discovery.contact-port = " + apart));
@@ -143,17 +143,5 @@ class DiscoveredMeshTest {
 
   private static Config settings(String text) {
     return ConfigFactory.load(ConfigFactory.parseString(text));
-  }
-
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return ports;
   }
 }

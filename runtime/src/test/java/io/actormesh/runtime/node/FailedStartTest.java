@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class FailedStartTest {
   /** All that a start goes through, as it tells it. */
   @BeforeAll
   static void startOnce() throws Exception {
-    ports = freePorts(4);
+    ports = Stream.generate(UnusedPorts::next).limit(4).toList();
     MeshNode node = node().observer(STEPS::add).start();
     assertThat(node.ready()).isTrue();
     node.drain().toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -121,7 +121,7 @@ class FailedStartTest {
 
   private static void assertNothingIsLeft() {
     await().untilAsserted(() -> assertThat(threads()).isEmpty());
-    assertThat(ports).allMatch(FailedStartTest::isFree);
+    assertThat(ports).allMatch(UnusedPorts::isFree);
   }
 
   /** Other tests of this JVM have ended their nodes. */
@@ -129,24 +129,6 @@ class FailedStartTest {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
         .filter(name -> name.startsWith("failing-") || name.startsWith("actormesh-"))
-        .toList();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
-  }
-
-  /** Below the range of ephemeral ports, from which tests that run in parallel get theirs. */
-  private static List<Integer> freePorts(int count) {
-    int first = 20_000 + (int) (ProcessHandle.current().pid() % 1_000) * 10;
-    return IntStream.range(first, 32_000)
-        .filter(FailedStartTest::isFree)
-        .limit(count)
-        .boxed()
         .toList();
   }
 }

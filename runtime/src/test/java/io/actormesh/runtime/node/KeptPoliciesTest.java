@@ -9,10 +9,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyOutcome;
-import java.io.IOException;
+import io.actormesh.test.UnusedPorts;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -76,7 +74,7 @@ class KeptPoliciesTest {
     String rules = "access.rules = [{ allow = [anyone], on = sundays }]";
     Files.writeString(folder.resolve(FILE), kept("greeter", rules));
     Files.writeString(folder.resolve("default.policy.json"), "{\"name\":\"default\",\"revi");
-    int port = freePort();
+    int port = UnusedPorts.next();
     CompletableFuture<MeshNode> starting =
         CompletableFuture.supplyAsync(() -> start(folder, "", port));
     await()
@@ -117,12 +115,6 @@ class KeptPoliciesTest {
             .build();
     HttpResponse<String> answer = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
     return answer.statusCode() + " " + answer.body();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /** A file as nodes write it. */
