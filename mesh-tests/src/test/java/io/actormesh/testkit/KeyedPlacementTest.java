@@ -202,6 +202,15 @@ class KeyedPlacementTest {
   }
 
   @Test
+  void aKeyThatNoDatabaseCouldStoreIsABadRequest(MeshCluster mesh) throws Exception {
+    assertThat(failure(pay(caller(mesh), "a\0b"))).hasMessageContaining("account has U+0000");
+    assertThat(failure(pay(caller(mesh), "a\uD800"))).hasMessageContaining("account has U+D800");
+    assertThat(post(mesh.uri(mesh.node(2), "/accounts/a%00/payments")).statusCode()).isEqualTo(400);
+
+    assertThat(paid(caller(mesh), "a?😀").account()).isEqualTo("a?😀");
+  }
+
+  @Test
   void aMissingOrOverlongKeyIsABadRequestForCallersAndOverHttp(MeshCluster mesh) throws Exception {
     MeshFailure missing = failure(pay(caller(mesh), ""));
     MeshFailure tooLong = failure(pay(caller(mesh), "x".repeat(201)));

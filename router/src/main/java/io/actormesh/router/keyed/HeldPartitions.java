@@ -2,6 +2,7 @@ package io.actormesh.router.keyed;
 
 import io.actormesh.router.KeyHash;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +41,22 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
 
   /** Whether an actor can have that key. */
   static boolean isUsable(String key) {
-    return !key.isEmpty() && key.length() <= LONGEST_KEY;
+    return !key.isEmpty() && key.length() <= LONGEST_KEY && unfit(key) < 0;
+  }
+
+  /**
+   * The first character that a key must not have, or -1. Databases refuse U+0000, and half a
+   * surrogate pair is stored and named as a question mark, which makes two keys one.
+   */
+  private static int unfit(String key) {
+    for (int at = 0; at < key.length(); ) {
+      int point = key.codePointAt(at);
+      if (point == 0 || (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE)) {
+        return point;
+      }
+      at += Character.charCount(point);
+    }
+    return -1;
   }
 
   /**
@@ -54,15 +70,18 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
     if (text.isEmpty()) {
       return Optional.of(field + " is missing (expected: what tells the actor that is meant)");
     }
-    return isUsable(text)
+    if (text.length() > LONGEST_KEY) {
+      return Optional.of(
+          field + " has " + text.length() + " characters (expected: at most " + LONGEST_KEY + ")");
+    }
+    int unfit = unfit(text);
+    return unfit < 0
         ? Optional.empty()
         : Optional.of(
             field
-                + " has "
-                + text.length()
-                + " characters (expected: at most "
-                + LONGEST_KEY
-                + ")");
+                + " has U+"
+                + HexFormat.of().withUpperCase().toHexDigits((char) unfit)
+                + " (expected: text without U+0000 and without half a surrogate pair)");
   }
 
   /** As a label says it: {@code cartId;64;0-15,17}, and {@code ;alone}. */
