@@ -85,6 +85,13 @@ public final class JdbcStateStore implements StateStore {
     // Each actor has one write at a time, so their number bounds it. At this size it grows as
     // needed.
     values.put("jdbc-journal.bufferSize", Integer.MAX_VALUE);
+    // Neither is needed, and each costs an actor on the way: a persistent actor waits for its own
+    // write alone, and the table's key refuses the events of a second writer.
+    values.put("jdbc-journal.write-response-global-order", false);
+    values.put("jdbc-journal.replay-filter.mode", "off");
+    if (database == Database.POSTGRESQL) {
+      values.put("jdbc-journal.class", PostgresJournal.class.getName());
+    }
     values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
     values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
     values.put(SHARED + ".profile", database.profile());

@@ -1,0 +1,83 @@
+package io.actormesh.state;
+
+import java.util.List;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.PersistentRepr$;
+import org.apache.pekko.persistence.journal.Tagged;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.Serializer;
+import org.apache.pekko.serialization.Serializers;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * An event as the JDBC plugin's table has it.
+ *
+ * @param writer tells the actor that stored it from earlier and later ones of the same key
+ * @param adapterManifest what an event adapter has noted
+ * @param tags of an event that is to be stored; they are not read
+ */
+record JournalRow(
+    String persistenceId,
+    long sequenceNumber,
+    String writer,
+    long timestamp,
+    String adapterManifest,
+    Value event,
+    @Nullable Value metadata,
+    List<String> tags) {
+
+  /** A serialized object. */
+  @SuppressWarnings("ArrayRecordComponent") // Passed between serializer and driver, never compared.
+  record Value(int serializer, String manifest, byte[] bytes) {
+
+    static Value of(Object value, Serialization serialization) {
+      Serializer serializer = serialization.findSerializerFor(value);
+      return new Value(
+          serializer.identifier(),
+          Serializers.manifestFor(serializer, value),
+          serialization.serialize(value).get());
+    }
+
+    Object read(Serialization serialization) {
+      return serialization.deserialize(bytes, serializer, manifest).get();
+    }
+  }
+
+  /** Throws what the event's serializer throws. */
+  static JournalRow of(PersistentRepr event, long timestamp, Serialization serialization) {
+    Object payload = event.payload();
+    List<String> tags = List.of();
+    if (payload instanceof Tagged tagged) {
+      payload = tagged.payload();
+      tags = List.copyOf(CollectionConverters.asJava(tagged.tags()));
+    }
+    Option<Object> metadata = event.metadata();
+    return new JournalRow(
+        event.persistenceId(),
+        event.sequenceNr(),
+        event.writerUuid(),
+        timestamp,
+        event.manifest(),
+        Value.of(payload, serialization),
+        metadata.isEmpty() ? null : Value.of(metadata.get(), serialization),
+        tags);
+  }
+
+  /** Throws what the event's serializer throws. */
+  PersistentRepr read(Serialization serialization) {
+    PersistentRepr read =
+        PersistentRepr$.MODULE$
+            .apply(
+                event.read(serialization),
+                sequenceNumber,
+                persistenceId,
+                adapterManifest,
+                false,
+                null,
+                writer)
+            .withTimestamp(timestamp);
+    return metadata == null ? read : read.withMetadata(metadata.read(serialization));
+  }
+}

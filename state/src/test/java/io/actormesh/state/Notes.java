@@ -1,0 +1,62 @@
+package io.actormesh.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+
+/** Stores the events that it is given, and replies all that it has. Those with # are tagged. */
+final class Notes extends EventSourcedBehavior<Notes.Add, Object, List<Object>> {
+
+  /** The reply fails if the actor ends without it. */
+  record Add(List<Object> events, CompletableFuture<List<Object>> all) {}
+
+  private final List<CompletableFuture<?>> replies = new ArrayList<>();
+
+  Notes(String id) {
+    super(PersistenceId.ofUniqueId(id));
+  }
+
+  @Override
+  public List<Object> emptyState() {
+    return new ArrayList<>();
+  }
+
+  @Override
+  public CommandHandler<Add, Object, List<Object>> commandHandler() {
+    return (notes, add) -> {
+      replies.add(add.all());
+      return Effect()
+          .persist(add.events())
+          .thenRun((List<Object> all) -> add.all().complete(List.copyOf(all)));
+    };
+  }
+
+  @Override
+  public EventHandler<List<Object>, Object> eventHandler() {
+    return (notes, event) -> {
+      notes.add(event);
+      return notes;
+    };
+  }
+
+  @Override
+  public Set<String> tagsFor(Object event) {
+    return event.toString().startsWith("#") ? Set.of("marked", event.toString()) : Set.of();
+  }
+
+  @Override
+  public SignalHandler<List<Object>> signalHandler() {
+    return newSignalHandlerBuilder()
+        .onSignal(
+            PostStop.instance(),
+            notes -> replies.forEach(one -> one.completeExceptionally(new Exception("has ended"))))
+        .build();
+  }
+}

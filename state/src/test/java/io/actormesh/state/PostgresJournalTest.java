@@ -1,0 +1,196 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.state.JournalRow.Value;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The mesh's journal beside the plugin's, on the same tables of a real PostgreSQL. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class PostgresJournalTest {
+
+  private static final int PAGE = 10;
+
+  /** With what arrays and statements of PostgreSQL give a meaning. */
+  private static final String ODD = "a'b\"c\\d,{e} NULL; ü€😀";
+
+  private static PostgresServer database;
+  private static ActorTestKit own;
+  private static ActorTestKit plugin;
+
+  @BeforeAll
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  static void start() throws Exception {
+    database = PostgresServer.start();
+    new JdbcStateStore().prepare(settings());
+    own = kit("");
+    plugin = kit("class = " + JdbcAsyncWriteJournal.class.getName());
+  }
+
+  @AfterAll
+  static void end() {
+    if (plugin != null) {
+      plugin.shutdownTestKit();
+    }
+    if (own != null) {
+      own.shutdownTestKit();
+    }
+    if (database != null) {
+      database.close();
+    }
+  }
+
+  private static StateSettings settings() {
+    return new StateSettings(database.url(), "shop", "", Path.of("unused"), 4, true);
+  }
+
+  private static ActorTestKit kit(String journal) {
+    Config config =
+        ConfigFactory.parseString(
+            """
+            pekko.actor.provider = local
+            pekko.actor.testkit.typed.system-shutdown-default = 60 s
+            jdbc-journal { replayBatchSize = %d, circuit-breaker.call-timeout = 60 s, %s }
+            """
+                .formatted(PAGE, journal));
+    return ActorTestKit.create(config.withFallback(new JdbcStateStore().persistence(settings())));
+  }
+
+  /** All events of the actor, when it has stored these. */
+  private static List<Object> add(ActorRef<Notes.Add> actor, Object... events) throws Exception {
+    CompletableFuture<List<Object>> all = new CompletableFuture<>();
+    actor.tell(new Notes.Add(List.of(events), all));
+    return all.get(60, SECONDS);
+  }
+
+  private static ActorRef<Notes.Add> notes(ActorTestKit kit, String id) {
+    return kit.spawn(new Notes(id));
+  }
+
+  @Test
+  void eachJournalRecoversWhatTheOtherHasStored() throws Exception {
+    add(notes(own, ODD), "one", ODD);
+    add(notes(plugin, ODD), "", 4L);
+    add(notes(own, ODD), "five");
+
+    assertThat(add(notes(own, ODD))).containsExactly("one", ODD, "", 4L, "five");
+    assertThat(add(notes(plugin, ODD))).containsExactly("one", ODD, "", 4L, "five");
+  }
+
+  @Test
+  void rowsAndTagsAreThoseThatThePluginStores() throws Exception {
+    add(notes(own, "same-own"), "plain", "#a", "#" + ODD);
+    add(notes(plugin, "same-plugin"), "plain", "#a", "#" + ODD);
+
+    String rows =
+        """
+        select sequence_number, deleted, adapter_manifest, event_ser_id, event_ser_manifest,
+            event_payload, meta_ser_id, meta_ser_manifest, meta_payload, tag, write_timestamp > 0
+          from event_journal left join event_tag on event_id = ordering
+          where persistence_id = 'same-%s'
+        """;
+    String ours = rows.formatted("own");
+    String theirs = rows.formatted("plugin");
+    assertThat(database.count("(" + ours + ") o")).isEqualTo(5);
+    assertThat(database.count("(" + ours + " union " + theirs + ") u")).isEqualTo(5);
+  }
+
+  @Test
+  void historiesOfManyPagesAreRecoveredWholeAndInOrder() throws Exception {
+    for (int length : List.of(PAGE - 1, PAGE, PAGE + 1, 3 * PAGE, 500 * PAGE + 1)) {
+      Object[] events = IntStream.range(0, length).boxed().toArray();
+      add(notes(own, "long-" + length), events);
+
+      assertThat(add(notes(own, "long-" + length))).isEqualTo(List.of(events));
+    }
+  }
+
+  @Test
+  void anActorThatIsBehindIsRefusedAlsoWhenTheEventsThatItMissedAreDeleted() throws Exception {
+    ActorRef<Notes.Add> behind = notes(own, "deleted");
+    add(behind, "one");
+    add(notes(own, "deleted"), "two", "three", "four");
+    // What the plugin leaves when an actor deletes its events after a snapshot.
+    database.execute(
+        """
+        delete from event_journal where persistence_id = 'deleted' and sequence_number < 4;
+        update event_journal set deleted = true where persistence_id = 'deleted'
+        """);
+
+    assertThatThrownBy(() -> add(behind, "lost")).hasMessageContaining("has ended");
+
+    assertThat(add(notes(own, "deleted"), "five")).containsExactly("five");
+    assertThat(database.count("event_journal where persistence_id = 'deleted'")).isEqualTo(2);
+  }
+
+  @Test
+  void ofEventsThatAreStoredTogetherNoneIsIfOneCannotBeSerialized() throws Exception {
+    assertThatThrownBy(() -> add(notes(own, "rejected"), "fine", new Object()))
+        .hasMessageContaining("has ended");
+
+    assertThat(add(notes(own, "rejected"), "next")).containsExactly("next");
+  }
+
+  @Test
+  void metadataAndManifestsOfAdaptersAreKept() throws Exception {
+    Serialization serialization = SerializationExtension.get(own.system());
+    Value event = Value.of("event", serialization);
+    JournalTable table =
+        new JournalTable(
+            JournalSql.of(own.system().settings().config().getConfig("jdbc-journal.tables")));
+    try (Connection connection = DriverManager.getConnection(database.url(), "shop", "")) {
+      table.insert(
+          connection,
+          List.of(
+              new JournalRow(
+                  "meta", 1, "w", 7, "v2", event, Value.of(9L, serialization), List.of()),
+              new JournalRow("meta", 2, "w", 8, "", event, null, List.of())));
+
+      assertThat(table.select(connection, "meta", 1, 2, PAGE))
+          .map(row -> row.read(serialization))
+          .map(read -> read.manifest() + " " + read.timestamp() + " " + read.metadata())
+          .containsExactly("v2 7 Some(9)", " 8 None");
+    }
+  }
+
+  @Test
+  void tablesAndColumnsHaveTheNamesThatThePluginIsGiven() throws Exception {
+    database.execute(
+        """
+        create schema other;
+        create table other."Events" (like event_journal including all);
+        alter table other."Events" rename column writer to "user"
+        """);
+    ActorTestKit renamed =
+        kit(
+            "tables.event_journal { schemaName = other, tableName = Events, columnNames.writer = user }");
+    try {
+      add(notes(renamed, "renamed"), "one");
+
+      assertThat(add(notes(renamed, "renamed"), "two")).containsExactly("one", "two");
+      assertThat(database.count("other.\"Events\"")).isEqualTo(2);
+    } finally {
+      renamed.shutdownTestKit();
+    }
+  }
+}
