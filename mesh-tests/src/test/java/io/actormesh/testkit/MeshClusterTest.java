@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.LiveThreads;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.Greeter.Greet;
 import io.actormesh.testkit.Greeter.Greeting;
@@ -125,9 +126,7 @@ class MeshClusterTest {
   }
 
   private static List<String> threads(String mesh) {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(Thread::isAlive)
-        .map(Thread::getName)
+    return LiveThreads.names()
         .filter(name -> name.contains(mesh) || name.startsWith("node-"))
         .toList();
   }

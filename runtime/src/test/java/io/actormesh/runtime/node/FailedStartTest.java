@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.LiveThreads;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -126,8 +127,7 @@ class FailedStartTest {
 
   /** Other tests of this JVM have ended their nodes. */
   private static List<String> threads() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .map(Thread::getName)
+    return LiveThreads.names()
         .filter(name -> name.startsWith("failing-") || name.startsWith("actormesh-"))
         .toList();
   }
