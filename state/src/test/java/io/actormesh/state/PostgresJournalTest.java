@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -11,6 +12,7 @@ import io.actormesh.state.JournalRow.Value;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -141,6 +143,22 @@ class PostgresJournalTest {
 
     assertThat(add(notes(own, "deleted"), "five")).containsExactly("five");
     assertThat(database.count("event_journal where persistence_id = 'deleted'")).isEqualTo(2);
+  }
+
+  @Test
+  void aWriteThatIsGivenUpBehindALockIsNotStoredLater() throws Exception {
+    ActorRef<Notes.Add> actor = notes(own, "locked");
+    add(actor, "one");
+    try (Connection other = DriverManager.getConnection(database.url(), "shop", "");
+        Statement lock = other.createStatement()) {
+      other.setAutoCommit(false);
+      lock.execute("lock table event_journal in exclusive mode");
+
+      assertThatThrownBy(() -> add(actor, "late")).hasMessageContaining("has ended");
+
+      await().until(() -> database.count("pg_locks where not granted") == 0);
+    }
+    assertThat(add(notes(own, "locked"), "two")).containsExactly("one", "two");
   }
 
   @Test
