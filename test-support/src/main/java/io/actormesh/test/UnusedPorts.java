@@ -7,9 +7,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for tests that must know one before it is bound, or need one on which nobody listens. One
- * that was had by binding port 0 will not do: the operating system gives it to the next who asks,
- * and the tests of another module run at the same time.
+ * Ports for tests that need a port number in advance, or a port that stays closed. An ephemeral
+ * port, from binding port 0, does not serve: once it is closed, the operating system may assign it
+ * to the tests of another module, which run at the same time.
  */
 public final class UnusedPorts {
 
