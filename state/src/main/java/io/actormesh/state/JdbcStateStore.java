@@ -111,8 +111,8 @@ public final class JdbcStateStore implements StateStore {
     pool.put("connectionTimeout", 2000);
     pool.put("validationTimeout", 1000);
     if (database == Database.POSTGRESQL) {
-      // One that stands still is left after a while.
-      pool.put("properties", Tables.POSTGRESQL_TIMES);
+      pool.put("properties", PostgresSession.TIMES);
+      pool.put("connectionInitSql", PostgresSession.USE_INDEXES);
     }
     return pool;
   }

@@ -47,7 +47,9 @@ final class ReminderTable implements ReminderStore {
     // One that is away when the node starts may be there a moment later.
     pool.setInitializationFailTimeout(-1);
     if (kind == Database.POSTGRESQL) {
-      Tables.POSTGRESQL_TIMES.forEach(pool::addDataSourceProperty);
+      PostgresSession.TIMES.forEach(pool::addDataSourceProperty);
+      // Plans each statement anew: one that was made for an empty table may take the wrong index.
+      pool.addDataSourceProperty("prepareThreshold", "0");
     }
     return new ReminderTable(new HikariDataSource(pool));
   }

@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Properties;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.slf4j.Logger;
@@ -23,10 +22,6 @@ import org.slf4j.LoggerFactory;
 final class Tables {
 
   private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
-
-  /** How long PostgreSQL may take to be connected to, and to answer; in seconds. */
-  static final Map<String, String> POSTGRESQL_TIMES =
-      Map.of("connectTimeout", "2", "socketTimeout", "10", "tcpKeepAlive", "true");
 
   private static final String JOURNAL = "event_journal";
   private static final String SNAPSHOTS = "snapshot";
@@ -88,7 +83,7 @@ final class Tables {
       properties.put("password", settings.password());
     }
     if (database == Database.POSTGRESQL) {
-      properties.putAll(POSTGRESQL_TIMES);
+      properties.putAll(PostgresSession.TIMES);
     }
     return DriverManager.getConnection(url, properties);
   }

@@ -1,0 +1,20 @@
+package io.actormesh.state;
+
+import java.util.Map;
+
+/** The settings of the mesh's connections to PostgreSQL. */
+final class PostgresSession {
+
+  /** How long it may take to be connected to, and to answer; in seconds. */
+  static final Map<String, String> TIMES =
+      Map.of("connectTimeout", "2", "socketTimeout", "10", "tcpKeepAlive", "true");
+
+  /**
+   * For a table that is almost empty PostgreSQL plans to read all of it, and keeps that plan until
+   * it analyzes the table again, a minute later or more. Meanwhile each call would read all rows
+   * that have been added.
+   */
+  static final String USE_INDEXES = "SET enable_seqscan = off";
+
+  private PostgresSession() {}
+}

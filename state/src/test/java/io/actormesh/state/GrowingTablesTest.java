@@ -1,0 +1,102 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import io.actormesh.runtime.state.StateSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** PostgreSQL keeps the plan of a prepared statement until it analyzes the table again. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class GrowingTablesTest {
+
+  /** The driver prepares a statement at its fifth run, and PostgreSQL keeps a plan after five. */
+  private static final int UNTIL_PLANNED = 12;
+
+  private static final Config LOCAL =
+      ConfigFactory.parseString(
+          "pekko.actor { provider = local, testkit.typed.system-shutdown-default = 60 s }");
+
+  private static final int ROWS = 20_000;
+
+  private static final List<String> TABLES =
+      List.of("event_journal", "event_tag", "snapshot", "actormesh_reminder");
+
+  private static final String GROW =
+      """
+      insert into event_journal (persistence_id, sequence_number, writer, event_ser_id,
+          event_ser_manifest, event_payload)
+        select 'other' || n, 1, 'w', 1, '', '' from generate_series(1, ROWS) n;
+      insert into snapshot (persistence_id, sequence_number, created, snapshot_ser_id,
+          snapshot_ser_manifest, snapshot_payload)
+        select 'other' || n, 1, 1, 1, '', '' from generate_series(1, ROWS) n;
+      insert into actormesh_reminder
+        select 'lease', 'other' || n, 'x', 9, 0, 9, 0, '', '' from generate_series(1, ROWS) n
+      """
+          .replace("ROWS", Integer.toString(ROWS));
+
+  private static final String READ_WHOLE =
+      """
+      pg_stat_user_tables t join pg_stat_user_indexes i using (relid)
+        where t.relname = '?' and seq_tup_read + idx_tup_read >=\s"""
+          + ROWS;
+
+  @Test
+  void noStatementReadsAWholeTableThatWasEmptyWhenItWasPlanned() throws Exception {
+    try (PostgresServer database = PostgresServer.start()) {
+      StateSettings settings =
+          new StateSettings(database.url(), "shop", "", Path.of("unused"), 1, true);
+      JdbcStateStore store = new JdbcStateStore();
+      store.prepare(settings);
+      for (String table : TABLES) {
+        database.execute("alter table " + table + " set (autovacuum_enabled = off)");
+        database.execute("vacuum analyze " + table);
+      }
+
+      ActorTestKit kit = ActorTestKit.create(LOCAL.withFallback(store.persistence(settings)));
+      try (ReminderStore reminders = store.reminders(settings)) {
+        for (int run = 0; run < UNTIL_PLANNED; run++) {
+          use(kit, reminders);
+        }
+        database.execute(GROW);
+        use(kit, reminders);
+      } finally {
+        kit.shutdownTestKit();
+      }
+
+      // A connection reports what it has read when it ends, at the latest.
+      await().until(() -> database.count("pg_stat_activity where datname = 'postgres'") == 1);
+      List<String> readWhole = new ArrayList<>();
+      for (String table : TABLES) {
+        if (database.count(READ_WHOLE.replace("?", table)) > 0) {
+          readWhole.add(table);
+        }
+      }
+      assertThat(readWhole).isEmpty();
+    }
+  }
+
+  private static void use(ActorTestKit kit, ReminderStore reminders) throws Exception {
+    CompletableFuture<List<Object>> stored = new CompletableFuture<>();
+    kit.spawn(new Notes("used")).tell(new Notes.Add(List.of("#tagged"), stored));
+    assertThat(stored.get(60, SECONDS)).isNotEmpty();
+    StoredReminder due =
+        new StoredReminder("lease", "used", "x", 1, 0, 1, 0, "", ByteString.fromString("due"));
+    reminders.put(due);
+    assertThat(reminders.toSend("lease", 2, 10)).containsExactly(due);
+    reminders.change(due, null);
+  }
+}
