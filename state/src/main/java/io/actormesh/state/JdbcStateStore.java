@@ -107,7 +107,8 @@ public final class JdbcStateStore implements StateStore {
     pool.put("password", settings.password());
     pool.put("numThreads", settings.connections());
     pool.put("maxConnections", settings.connections());
-    pool.put("minConnections", 1);
+    // To open one takes long when the machines are busy, which is when all of them are needed.
+    pool.put("minConnections", database == Database.H2 ? 1 : settings.connections());
     pool.put("connectionTimeout", 2000);
     pool.put("validationTimeout", 1000);
     if (database == Database.POSTGRESQL) {
