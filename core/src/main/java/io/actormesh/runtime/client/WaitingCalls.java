@@ -12,8 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Queues calls that wait for an endpoint. While calls wait, they are checked every 20 ms: a call
- * goes on when an endpoint is available, and fails when waiting has become useless. Thread-safe.
+ * Queues calls that wait for an endpoint. While calls wait, they are checked when the endpoints
+ * change and every 20 ms: a call goes on when an endpoint is available, and fails when waiting has
+ * become useless. Thread-safe.
  */
 final class WaitingCalls {
 
@@ -36,6 +37,7 @@ final class WaitingCalls {
   private final BiConsumer<Duration, Runnable> timer;
   private final List<Waiting> waiting = new ArrayList<>();
   private boolean turning;
+  private boolean listening;
   private boolean closed;
 
   /**
@@ -136,9 +138,23 @@ final class WaitingCalls {
       turning = true;
       timer.accept(waiting.isEmpty() ? QUIET_TURN : TURN, this::turn);
     }
+    if (!waiting.isEmpty() && !listening) {
+      listening = true;
+      // Through the timer: calls are not sent on the registry's thread.
+      route.onNextChange(() -> timer.accept(Duration.ZERO, this::changed));
+    }
   }
 
   private void turn() {
+    look(() -> turning = false);
+  }
+
+  private void changed() {
+    look(() -> listening = false);
+  }
+
+  /** Takes what notes that the timer or the listener is used up. */
+  private void look(Runnable fired) {
     long now = ticker.nowNanos();
     EndpointWaitRule rule = rule();
     EndpointSet endpoints = route.endpoints();
@@ -154,7 +170,7 @@ final class WaitingCalls {
           leaving.add(next);
         }
       }
-      turning = false;
+      fired.run();
       arm(rule);
     }
     leaving.forEach(one -> leave(one, rule, endpoints, now));

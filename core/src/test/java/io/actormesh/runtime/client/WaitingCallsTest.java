@@ -54,6 +54,21 @@ class WaitingCallsTest {
   }
 
   @Test
+  void aCallGoesOnAsSoonAsTheEndpointsHaveChanged() {
+    try (TestClients caller = caller("").instances(UNHEALTHY, UNHEALTHY)) {
+      CompletableFuture<?> call = caller.call(LONG);
+      caller.instances(UNHEALTHY);
+      caller.pass(Duration.ofMillis(1));
+      assertThat(call).isNotDone();
+
+      caller.instances(READY);
+      caller.pass(Duration.ofMillis(1));
+
+      assertThat(call).isCompleted();
+    }
+  }
+
+  @Test
   void aCallWaitsForTheGroupThatARuleSendsItToAndNotForOneThatIsNowhere() throws Exception {
     String rules =
         "errands.routes = ["

@@ -15,6 +15,8 @@ import io.actormesh.router.traffic.SessionEndpoints;
 import io.actormesh.router.traffic.TrafficPicker;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ public final class ServiceRoute {
   private final String service;
   private final Balancers balancers;
   private final OutlierDetector outliers;
+  private final Queue<Runnable> untilChange = new ConcurrentLinkedQueue<>();
   private volatile Published published;
 
   ServiceRoute(
@@ -193,6 +196,14 @@ public final class ServiceRoute {
 
   void publish(EndpointSet endpoints, boolean single) {
     published = make(published.settings(), published.balancing(), endpoints, single);
+    for (Runnable task = untilChange.poll(); task != null; task = untilChange.poll()) {
+      task.run();
+    }
+  }
+
+  /** Runs a task once, when the endpoints have changed the next time. It must not block. */
+  public void onNextChange(Runnable task) {
+    untilChange.add(task);
   }
 
   void configure(RouteSettings settings) {
