@@ -45,6 +45,10 @@ final class ActorsByPartition<C> {
     of(actor.partition).remove(actor);
   }
 
+  boolean isEmpty(int partition) {
+    return of(partition).isEmpty();
+  }
+
   private Set<KeyActor<C>> of(int partition) {
     return byPartition.computeIfAbsent(partition, any -> new HashSet<>());
   }

@@ -313,7 +313,8 @@ final class KeyedActors<C> {
     if (actor.actor == null && !actor.busy() && (cause == null || asked)) {
       actors.remove(actor.key);
     }
-    return Behaviors.same();
+    // Calls wait for the release of the partition, and the timer is late by two of Pekko's ticks.
+    return byPartition.isEmpty(actor.partition) ? onLookAtReleased() : Behaviors.same();
   }
 
   private void failed(KeyActor<C> actor, Throwable cause, long now) {
