@@ -113,7 +113,7 @@ public final class JdbcStateStore implements StateStore {
     pool.put("validationTimeout", 1000);
     if (database == Database.POSTGRESQL) {
       pool.put("properties", PostgresSession.TIMES);
-      pool.put("connectionInitSql", PostgresSession.USE_INDEXES);
+      pool.put("connectionInitSql", PostgresSession.OF_ACTORS);
     }
     return pool;
   }

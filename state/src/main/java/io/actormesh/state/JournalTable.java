@@ -21,12 +21,6 @@ final class JournalTable {
 
   private static final String NUMBER_TAKEN = "23505";
 
-  /**
-   * Shorter than a connection waits for an answer. A statement whose connection is given up goes on
-   * waiting for its lock, and would commit after the key's next actor has recovered.
-   */
-  private static final int INSERT_SECONDS = 8;
-
   private record Tag(JournalRow row, String name) {}
 
   private final JournalSql sql;
@@ -46,7 +40,6 @@ final class JournalTable {
     rows.forEach(row -> row.tags().forEach(name -> tags.add(new Tag(row, name))));
     try (PreparedStatement insert =
         connection.prepareStatement(tags.isEmpty() ? sql.insert() : sql.insertTagged())) {
-      insert.setQueryTimeout(INSERT_SECONDS);
       Columns columns = new Columns(insert);
       columns.add("varchar", rows, JournalRow::persistenceId, new String[rows.size()]);
       columns.add("int8", rows, JournalRow::sequenceNumber, new Long[rows.size()]);
