@@ -48,6 +48,17 @@ class ReplacedNodesTest {
     "-XX:+UseTransparentHugePages"
   };
 
+  /**
+   * On a machine of its own a collection has a processor, as all other threads of its JVM stand
+   * still. Here it would get a tenth of one beside the threads of the other nodes.
+   */
+  private static final String[] COLLECTIONS_FIRST = {
+    "-XX:ThreadPriorityPolicy=1",
+    "-XX:VMThreadPriority=0",
+    "-XX:JavaPriority5_To_OSPriority=7",
+    "-XX:CompilerThreadPriority=7"
+  };
+
   @TempDir Path folder;
   private String classPath = "";
 
@@ -123,6 +134,7 @@ class ReplacedNodesTest {
     return OneWriterTest.node(mesh, name, database)
         .jvm("-cp", classPath, "-Dactormesh.cluster.profile=" + PROFILE, "-Dactormesh.warm-up=10s")
         .jvm("-Dpekko.remote.artery.advanced.test-mode=off")
+        .jvm(COLLECTIONS_FIRST)
         .jvm(SHORT_COLLECTIONS);
   }
 
