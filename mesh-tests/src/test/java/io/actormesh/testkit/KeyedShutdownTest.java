@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.ServiceEndpoint;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +58,35 @@ class KeyedShutdownTest {
 
       assertThat(CompletableFuture.allOf(firstEnd, secondEnd)).succeedsWithin(40, SECONDS);
     }
+  }
+
+  @Test
+  void aNodeServesAPartitionUntilShardingHasGivenItToTheNextOne() {
+    try (MeshCluster mesh = mesh(2)) {
+      mesh.awaitVisible("account", 2);
+      MeshNode leaving = mesh.node(0);
+      await().atMost(40, SECONDS).until(() -> partitions(leaving) > 15);
+      AtomicBoolean seen = new AtomicBoolean();
+      var unusedAsItEndsWithTheNode =
+          leaving
+              .services()
+              .listen("account", all -> seen.compareAndSet(false, anyHeldAndWanted(all)));
+
+      mesh.drain(leaving);
+
+      assertThat(seen).isTrue();
+    }
+  }
+
+  private static boolean anyHeldAndWanted(List<ServiceEndpoint> endpoints) {
+    BitSet held = new BitSet();
+    BitSet wanted = new BitSet();
+    for (ServiceEndpoint endpoint : endpoints) {
+      HeldPartitions.parse(endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+          .ifPresent(own -> held.or(own.held()));
+      wanted.or(MovingPartitions.of(endpoint.labels()).wanted());
+    }
+    return held.intersects(wanted);
   }
 
   private static int partitions(MeshNode node) {

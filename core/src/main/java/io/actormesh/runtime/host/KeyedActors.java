@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyedActors<C> {
 
   /** What it is told. */
-  sealed interface Message permits RunToken, StopUnused, Release, Look, Retry {}
+  sealed interface Message permits RunToken, StopUnused, Release, Look, Retry, TakeEarly {}
 
   /**
    * Stop the actors of a partition that have not been used lately; their keys are still served.
@@ -59,6 +59,11 @@ final class KeyedActors<C> {
 
   /** The next actor of a key that has failed may start. */
   private record Retry(String key) implements Message {}
+
+  /** The calls that have come early for a partition have waited enough. */
+  private record TakeEarly(int partition) implements Message {}
+
+  private record Early<C>(String key, Delivery<C> delivery) {}
 
   private static final Props PROPS =
       DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
@@ -91,6 +96,7 @@ final class KeyedActors<C> {
   private final ActorsByPartition<C> byPartition = new ActorsByPartition<>(this::stop);
   private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
   private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
+  private final EarlyCalls<Early<C>> early;
 
   /** Between looks at some of the actors. */
   private final Duration pause;
@@ -112,6 +118,8 @@ final class KeyedActors<C> {
     this.settings = place.settings();
     this.keys = keys;
     this.behavior = behavior;
+    ActorRef<Message> self = context.getSelf();
+    this.early = new EarlyCalls<>(place, partition -> self.tell(new TakeEarly(partition)));
     Duration look = settings.idleAfter().dividedBy(LOOKS_PER_IDLE_TIME);
     Duration portion = look.dividedBy(PARTS_OF_LOOK);
     this.pause = portion.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : portion;
@@ -139,6 +147,7 @@ final class KeyedActors<C> {
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
+        .onMessage(TakeEarly.class, this::onTakeEarly)
         .onMessage(Retry.class, this::onRetry)
         .onMessageEquals(Look.AT_IDLE, this::onLook)
         .onMessageEquals(Look.AT_RELEASED, this::onLookAtReleased)
@@ -177,6 +186,29 @@ final class KeyedActors<C> {
     }
     String key = value.toString();
     int partition = HeldPartitions.of(key, settings.partitions());
+    Delivery<C> delivery = new Delivery<>(call, message);
+    if (early.hasToWait(partition)) {
+      early.add(partition, new Early<>(key, delivery));
+    } else {
+      admit(key, partition, delivery);
+    }
+  }
+
+  private Behavior<Message> onTakeEarly(TakeEarly order) {
+    for (Early<C> waited : early.remove(order.partition())) {
+      HostedCall<C> call = waited.delivery().call();
+      if (call.ended()) {
+        call.forget(Limiter.Outcome.DROPPED);
+      } else {
+        admit(waited.key(), order.partition(), waited.delivery());
+      }
+    }
+    batch.send();
+    return Behaviors.same();
+  }
+
+  private void admit(String key, int partition, Delivery<C> delivery) {
+    HostedCall<C> call = delivery.call();
     if (!place.holds(partition)) {
       refuse(call, RefusalMessages.elsewhere(instance.service(), key));
       return;
@@ -191,7 +223,7 @@ final class KeyedActors<C> {
     if (call.oneWay()) {
       call.accept();
     }
-    deliver(actor, new Delivery<>(call, message));
+    deliver(actor, delivery);
   }
 
   private static void refuse(HostedCall<?> call, Refusal refusal) {
@@ -201,14 +233,14 @@ final class KeyedActors<C> {
   private void deliver(KeyActor<C> actor, Delivery<C> delivery) {
     long now = instance.nowNanos();
     Throwable failure = actor.failure;
-    boolean early = actor.actor == null && failure != null && now - actor.notBeforeNanos < 0;
-    if (early && failure != null && RefusalMessages.ofState(failure)) {
+    boolean tooSoon = actor.actor == null && failure != null && now - actor.notBeforeNanos < 0;
+    if (tooSoon && failure != null && RefusalMessages.ofState(failure)) {
       // All keys would wait for the store, each with its calls.
       refuse(delivery.call(), RefusalMessages.stateAway(instance.service(), actor.key, failure));
       return;
     }
     actor.add(delivery, now);
-    if (early) {
+    if (tooSoon) {
       timers.startSingleTimer(
           actor, new Retry(actor.key), Duration.ofNanos(actor.notBeforeNanos - now));
     } else if (actor.actor == null) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,6 +24,7 @@ public final class KeyedPlace {
   private final BooleanSupplier right;
   private final boolean alone;
   private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
+  private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
   private volatile @Nullable ActorRef<KeyedActors.Message> keeper;
 
   /**
@@ -70,6 +72,29 @@ public final class KeyedPlace {
   /** From now on this node serves the keys of a partition. */
   public void hold(int partition) {
     held.putIfAbsent(partition, new CompletableFuture<>());
+    expectNoLonger(partition);
+  }
+
+  /** This node is about to hold a partition: calls wait for that, at most so long. */
+  public void expect(int partition, Duration within) {
+    CompletableFuture<Done> over = new CompletableFuture<>();
+    if (expected.putIfAbsent(partition, over) == null) {
+      var unused =
+          over.completeOnTimeout(Done.getInstance(), within.toMillis(), TimeUnit.MILLISECONDS)
+              .thenRun(() -> expected.remove(partition, over));
+    }
+  }
+
+  /** Completes when calls have waited enough for a partition; null if they are not to wait. */
+  @Nullable CompletableFuture<Done> expected(int partition) {
+    return expected.isEmpty() ? null : expected.get(partition);
+  }
+
+  private void expectNoLonger(int partition) {
+    CompletableFuture<Done> over = expected.remove(partition);
+    if (over != null) {
+      over.complete(Done.getInstance());
+    }
   }
 
   /**
@@ -91,6 +116,7 @@ public final class KeyedPlace {
    * @return completes when none of them is left
    */
   public CompletionStage<Done> release(int partition, Duration patience) {
+    expectNoLonger(partition);
     CompletableFuture<Done> released = held.remove(partition);
     if (released == null) {
       return CompletableFuture.completedFuture(Done.getInstance());

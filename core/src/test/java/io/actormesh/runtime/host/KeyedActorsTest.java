@@ -150,6 +150,33 @@ class KeyedActorsTest {
   }
 
   @Test
+  void callsWaitForAPartitionThatIsExpectedAndRunInTheirOrderWhenItIsHeld() {
+    int partition = HeldPartitions.of("next", PARTITIONS);
+    place.release(partition, PATIENCE).toCompletableFuture().join();
+    place.expect(partition, PATIENCE);
+    List<FakeCall> early = IntStream.range(0, 4).mapToObj(i -> add("next")).toList();
+
+    assertThat(add("next").awaitRefusal()).as("too many").isEqualTo(RefusalReason.DRAINING);
+    assertThat(begun).isEmpty();
+    place.hold(partition);
+
+    assertThat(early).map(FakeCall::awaitReply).containsExactly(1, 2, 3, 4);
+  }
+
+  @Test
+  void callsForAnExpectedPartitionThatDoesNotComeAreHandedBackAlsoOneWayOnes() {
+    int partition = HeldPartitions.of("next", PARTITIONS);
+    place.release(partition, PATIENCE).toCompletableFuture().join();
+    place.expect(partition, Duration.ofMillis(200));
+
+    FakeCall noted = call("note", new Note("next", 1));
+
+    assertThat(add("next").awaitRefusal()).isEqualTo(RefusalReason.DRAINING);
+    assertThat(noted.awaitRefusal()).isEqualTo(RefusalReason.DRAINING);
+    assertThat(begun).isEmpty();
+  }
+
+  @Test
   void aPartitionIsGivenAwayWhenItsActorsHaveFinishedAndStopped() {
     FakeCall running = block("busy");
     await().until(() -> begun.contains("busy"));

@@ -101,6 +101,23 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
     return text.toString();
   }
 
+  /** The numbers of {@link #ranges}, without ranges that cannot be read or reach the limit. */
+  static BitSet numbers(String ranges, int limit) {
+    BitSet numbers = new BitSet();
+    for (String range : ranges.split(",", -1)) {
+      if (!RANGE.matcher(range).matches()) {
+        continue;
+      }
+      int dash = range.indexOf('-');
+      int from = Integer.parseInt(dash < 0 ? range : range.substring(0, dash));
+      int to = dash < 0 ? from : Integer.parseInt(range.substring(dash + 1));
+      if (from <= to && to < limit) {
+        numbers.set(from, to + 1);
+      }
+    }
+    return numbers;
+  }
+
   /** What a label says; empty if it cannot be read. */
   public static Optional<HeldPartitions> parse(String label) {
     Matcher matcher = TEXT.matcher(label);
@@ -108,18 +125,7 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
       return Optional.empty();
     }
     int partitions = Integer.parseInt(matcher.group(2));
-    BitSet held = new BitSet(partitions);
-    for (String range : matcher.group(3).split(",", -1)) {
-      if (!RANGE.matcher(range).matches()) {
-        continue;
-      }
-      int dash = range.indexOf('-');
-      int from = Integer.parseInt(dash < 0 ? range : range.substring(0, dash));
-      int to = dash < 0 ? from : Integer.parseInt(range.substring(dash + 1));
-      if (from <= to && to < partitions) {
-        held.set(from, to + 1);
-      }
-    }
+    BitSet held = numbers(matcher.group(3), partitions);
     return partitions == 0
         ? Optional.empty()
         : Optional.of(

@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the endpoint that holds the partition of a call's key: no balancer has a say, and failures
- * do not lead elsewhere, as no other node has the actor. Thread-safe.
+ * Picks the endpoint that holds the partition of a call's key, or else the one that is about to: no
+ * balancer has a say, and failures do not lead elsewhere, as no other node has the actor.
+ * Thread-safe.
  */
 public final class PartitionPicker implements Picker {
 
@@ -44,11 +45,17 @@ public final class PartitionPicker implements Picker {
       // Nodes that divide the keys otherwise are refused before they hold any.
       held.held().stream().limit(first.partitions()).forEach(at -> holders.get(at).add(endpoint));
     }
-    return first == null
-        ? null
-        : new PartitionPicker(
-            first.field(),
-            holders.stream().map(each -> each.toArray(Endpoint[]::new)).toArray(Endpoint[][]::new));
+    if (first == null) {
+      return null;
+    }
+    for (Endpoint endpoint : endpoints.endpoints()) {
+      MovingPartitions.of(endpoint.info().labels()).wanted().stream()
+          .filter(at -> at < holders.size())
+          .forEach(at -> holders.get(at).add(endpoint));
+    }
+    return new PartitionPicker(
+        first.field(),
+        holders.stream().map(each -> each.toArray(Endpoint[]::new)).toArray(Endpoint[][]::new));
   }
 
   /** What is wrong with the call's key, or empty if nothing is. */

@@ -80,6 +80,21 @@ class PartitionPickerTest {
   }
 
   @Example
+  void aCallGoesToTheNodeThatWantsItsPartitionOnlyWhenTheHolderHasTurnedItAway() {
+    String key = key(0, 32);
+    Map<String, String> labels =
+        Map.of(HeldPartitions.LABEL, "id;64;", MovingPartitions.LABEL, ";0-31,4000");
+    Endpoint next =
+        TestEndpoints.endpoint(2, "", 1)
+            .with(new EndpointInfo("n/2", EndpointState.READY, "", false, "", "", labels, 1));
+    PartitionPicker moving = picker(next, first, second);
+
+    assertThat(moving.pick(call(key, endpoint -> false))).isEqualTo(first.picked());
+    assertThat(moving.pick(call(key, first::equals))).isEqualTo(next.picked());
+    assertThat(moving.pick(call(key(32, 60), second::equals))).isEmpty();
+  }
+
+  @Example
   void endpointsWithoutTheLabelAreThoseOfAnOrdinaryService() {
     assertThat(PartitionPicker.of(new EndpointSet(1, TestEndpoints.ready(3)))).isNull();
   }

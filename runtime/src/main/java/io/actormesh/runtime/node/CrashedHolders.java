@@ -4,6 +4,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.router.keyed.MovingPartitions;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -26,7 +27,8 @@ final class CrashedHolders {
     Set<NodeId> now = new HashSet<>();
     for (ServiceInstance instance : snapshot.instances(service)) {
       String label = instance.instance().labels().getOrDefault(HeldPartitions.LABEL, "");
-      if (HeldPartitions.parse(label).filter(held -> !held.held().isEmpty()).isPresent()) {
+      if (HeldPartitions.parse(label).filter(held -> !held.held().isEmpty()).isPresent()
+          || !MovingPartitions.of(instance.instance().labels()).wanted().isEmpty()) {
         now.add(instance.nodeId());
       }
     }

@@ -3,7 +3,6 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.InstanceEntry;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.ServiceEntry;
-import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.config.NodeSettings;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,8 @@ import java.util.function.Supplier;
 final class HostedServiceAttributes {
 
   private final ConcurrentMap<String, Mark> marks = new ConcurrentHashMap<>();
-  private final ConcurrentMap<String, Supplier<String>> keys = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, Supplier<Map<String, String>>> keys =
+      new ConcurrentHashMap<>();
 
   private record Mark(int weight, Map<String, String> labels) {
 
@@ -41,18 +41,18 @@ final class HostedServiceAttributes {
   }
 
   /** Which keys of a service are here is told with each change. */
-  void holds(String service, Supplier<String> partitions) {
-    keys.put(service, partitions);
+  void holds(String service, Supplier<Map<String, String>> labels) {
+    keys.put(service, labels);
   }
 
   private Mark mark(String service) {
     Mark mark = marks.getOrDefault(service, Mark.NONE);
-    Supplier<String> held = keys.get(service);
+    Supplier<Map<String, String>> held = keys.get(service);
     if (held == null) {
       return mark;
     }
     Map<String, String> labels = new TreeMap<>(mark.labels());
-    labels.put(HeldPartitions.LABEL, held.get());
+    labels.putAll(held.get());
     return new Mark(mark.weight(), labels);
   }
 

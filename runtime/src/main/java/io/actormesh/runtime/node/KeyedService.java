@@ -3,15 +3,12 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.router.keyed.HeldPartitions;
-import io.actormesh.runtime.host.KeyedPlace;
+import io.actormesh.router.keyed.MovingPartitions;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.PoisonPill;
@@ -19,78 +16,52 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A keyed service on this node: passes on between Pekko's sharding, which decides which partitions
- * are here, and the host, which serves them. Thread-safe.
+ * A keyed service on this node: has Pekko's sharding put every partition on some node, and none on
+ * this one when it ends. Thread-safe.
  */
 final class KeyedService {
 
   private final String name;
-  private final KeyedPlace place;
-  private final Supplier<Duration> patience;
-  private final Runnable changed;
-  private final Set<Integer> places = ConcurrentHashMap.newKeySet();
+  private final LocalPartitions local;
+  private final int partitions;
   private final CompletableFuture<Done> moved = new CompletableFuture<>();
   private final CompletableFuture<Done> complete = new CompletableFuture<>();
   private volatile BitSet missing = new BitSet();
   private volatile @Nullable ActorRef region;
   private volatile boolean leaving;
 
-  /**
-   * A service without partitions.
-   *
-   * @param patience how long actors may take to finish when their partition moves
-   * @param changed told when other partitions are here than before
-   */
-  KeyedService(String name, KeyedPlace place, Supplier<Duration> patience, Runnable changed) {
+  KeyedService(String name, LocalPartitions local) {
     this.name = name;
-    this.place = place;
-    this.patience = patience;
-    this.changed = changed;
+    this.local = local;
+    this.partitions = local.place().partitions().partitions();
   }
 
-  KeyedPlace place() {
-    return place;
-  }
-
-  boolean holdsAny() {
-    return !places.isEmpty();
+  LocalPartitions local() {
+    return local;
   }
 
   void begun(ActorRef shards) {
     region = shards;
   }
 
-  // --- for the partitions' places
-  // ------------------------------------------------------------------
-
-  void hold(int partition) {
-    places.add(partition);
-    place.hold(partition);
-    changed.run();
+  /**
+   * Whether a partition that leaves this node can go on elsewhere. Not when the region ends: with
+   * no node to take the partition, it would wait for one.
+   */
+  boolean passesOn() {
+    return !moved.isDone();
   }
 
-  CompletionStage<Done> release(int partition) {
-    CompletionStage<Done> released = place.release(partition, patience.get());
+  /**
+   * Has sharding begin a partition elsewhere as soon as it is free; other nodes would ask for that
+   * only when they have heard that it is nowhere.
+   */
+  void passOn(int partition) {
     ActorRef shards = region;
-    // Not when the region ends: with no node to take the partition, it would wait for one.
-    if (shards != null && !moved.isDone()) {
-      // Sharding keeps it until the partition is free, and begins it elsewhere at once; other nodes
-      // would ask for that only when they have heard that it is nowhere.
+    if (shards != null && passesOn()) {
       shards.tell(new PartitionPlace.Start(partition), ActorRef.noSender());
     }
-    changed.run();
-    return released;
   }
-
-  void ended(int partition) {
-    // Without a word before if sharding itself has ended.
-    var unused = place.release(partition, Duration.ZERO);
-    places.remove(partition);
-    changed.run();
-  }
-
-  // --- for the node
-  // --------------------------------------------------------------------------------
 
   /**
    * Sees to it that every partition is on some node.
@@ -119,15 +90,19 @@ final class KeyedService {
             partition -> shards.tell(new PartitionPlace.Start(partition), ActorRef.noSender()));
   }
 
-  /** How many partitions no node has. */
-  int unserved(RegistrySnapshot snapshot) {
-    return missing(snapshot, false).cardinality();
+  /** How many partitions no node has, or the one that they are leaving. */
+  int unsettled(RegistrySnapshot snapshot) {
+    BitSet unsettled = missing(snapshot, false);
+    for (ServiceInstance one : snapshot.instances(name)) {
+      unsettled.or(MovingPartitions.of(one.instance().labels()).offered());
+    }
+    return unsettled.cardinality();
   }
 
   /** The partitions that no node has, or no other one. */
   private BitSet missing(RegistrySnapshot snapshot, boolean elsewhere) {
     BitSet now = new BitSet();
-    now.set(0, place.partitions().partitions());
+    now.set(0, partitions);
     for (ServiceInstance instance : snapshot.instances(name)) {
       if (!elsewhere || !instance.nodeId().equals(snapshot.self())) {
         String label = instance.instance().labels().getOrDefault(HeldPartitions.LABEL, "");
@@ -156,7 +131,7 @@ final class KeyedService {
   CompletionStage<Done> handOver(RegistrySnapshot snapshot, Duration within) {
     leaving = true;
     ActorRef shards = region;
-    if (shards == null || places.isEmpty() || !takenElsewhere(snapshot)) {
+    if (shards == null || !local.anyServed() || !takenElsewhere(snapshot)) {
       moved.complete(Done.getInstance());
     }
     return moved
@@ -164,7 +139,7 @@ final class KeyedService {
         .thenApply(
             done -> {
               // A region that ends without a word holds up all moves until it is known to be gone.
-              if (shards != null && places.isEmpty()) {
+              if (shards != null && !local.anyAllocated()) {
                 shards.tell(ShardRegion.gracefulShutdownInstance(), ActorRef.noSender());
               }
               return done;
@@ -178,7 +153,7 @@ final class KeyedService {
    */
   void drained(RegistrySnapshot snapshot) {
     ActorRef shards = region;
-    if (shards != null && (places.isEmpty() || !takenElsewhere(snapshot))) {
+    if (shards != null && (!local.anyAllocated() || !takenElsewhere(snapshot))) {
       shards.tell(PoisonPill.getInstance(), ActorRef.noSender());
     }
   }

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeState;
+import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
@@ -132,15 +133,25 @@ final class KeyedServices {
             settings(),
             lease::held,
             !keys.stored().isEmpty() && plan.state().alone(plan.settings()));
-    Announcer announcer = new Announcer(() -> membership.registry().publish(attributes::on));
-    KeyedService service =
-        new KeyedService(name, place, () -> plan.settings().drain().patience(), announcer::changed);
+    Registry registry = membership.registry();
+    LocalPartitions local =
+        new LocalPartitions(
+            name,
+            place,
+            new LocalPartitions.Node(
+                registry::snapshot,
+                () -> registry.publish(attributes::on),
+                () -> plan.settings().drain().patience(),
+                timer,
+                lease.endsInTime()));
+    var unusedAsItEndsWithTheRegistry = registry.subscribe(local::update);
+    KeyedService service = new KeyedService(name, local);
     services.put(name, service);
     clients
         .reminders()
         .sender(own.client(hosting.contract()), keys, place)
         .ifPresent(sender -> senders.add(sender::look));
-    attributes.holds(name, () -> place.partitions().text());
+    attributes.holds(name, local::labels);
     watch();
     DispatcherSelector blocking = DispatcherSelector.blocking();
     return CompletableFuture.runAsync(
@@ -229,7 +240,7 @@ final class KeyedServices {
             sharded.defaultShardAllocationStrategy(settings),
             limit,
             this::state,
-            () -> service.unserved(membership.registry().snapshot()),
+            () -> service.unsettled(membership.registry().snapshot()),
             Ticker.system()),
         PartitionPlace.Stop.NOW);
   }
@@ -297,19 +308,19 @@ final class KeyedServices {
   }
 
   private void onRight(Right right) {
-    boolean any = services.values().stream().anyMatch(KeyedService::holdsAny);
+    boolean any = services.values().stream().anyMatch(service -> service.local().anyServed());
     if (any && right instanceof Right.Lost lost) {
       LOG.warn(
           "Keyed services stop here within {} ms: a majority of the nodes has lost contact with this"
               + " one, or has removed it, and may have their keys elsewhere",
           lost.within().toMillis());
-      services.values().forEach(service -> service.place().cease(lost.within()));
+      services.values().forEach(service -> service.local().place().cease(lost.within()));
     }
   }
 
   /** Ends at once what runs here, as other nodes may begin it: this one has been removed. */
   void cease() {
-    services.values().forEach(service -> service.place().cease(Duration.ZERO));
+    services.values().forEach(service -> service.local().place().cease(Duration.ZERO));
   }
 
   /**

@@ -33,7 +33,7 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
   private final ShardAllocationStrategy balance;
   private final MoveLimit limit;
   private final Function<ActorRef, NodeState> state;
-  private final IntSupplier unserved;
+  private final IntSupplier unsettled;
   private final Ticker ticker;
   private final MovePace pace;
   private final Map<ActorRef, Long> turns = new HashMap<>();
@@ -46,18 +46,18 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
    *
    * @param balance Pekko's own
    * @param state that of the node of a shard region
-   * @param unserved how many partitions callers find on no node
+   * @param unsettled how many partitions callers find on no node, or on the one that they leave
    */
   PartitionAllocation(
       ShardAllocationStrategy balance,
       MoveLimit limit,
       Function<ActorRef, NodeState> state,
-      IntSupplier unserved,
+      IntSupplier unsettled,
       Ticker ticker) {
     this.balance = balance;
     this.limit = limit;
     this.state = state;
-    this.unserved = unserved;
+    this.unsettled = unsettled;
     this.ticker = ticker;
     this.pace = new MovePace(ticker.nowNanos());
     this.noneLeavingNanos = ticker.nowNanos();
@@ -103,7 +103,7 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
     int ready = inState(NodeState.READY, regions.keySet()).size();
     int unallocated =
         limit.partitions() - regions.values().stream().mapToInt(IndexedSeq::size).sum();
-    int underWay = Math.max(moving.size() + unallocated, unserved.getAsInt());
+    int underWay = Math.max(moving.size() + unallocated, unsettled.getAsInt());
     long now = ticker.nowNanos();
     pace.look(now, underWay > 0);
     // Calls to the keys of a node that is not ready yet would wait until it is.

@@ -26,14 +26,14 @@ class PartitionAllocationTest {
   private final ActorRef leaving = Adapter.toClassic(KIT.createTestProbe().ref());
   private final ActorRef staying = Adapter.toClassic(KIT.createTestProbe().ref());
   private final ManualTicker ticker = new ManualTicker();
-  private int unserved;
+  private int unsettled;
   private NodeState other = NodeState.READY;
   private final PartitionAllocation allocation =
       new PartitionAllocation(
           ShardCoordinator.leastShardAllocationStrategy(1, 1),
           new MoveLimit(4, PATIENCE),
           region -> region.equals(leaving) ? NodeState.DRAINING : other,
-          () -> unserved,
+          () -> unsettled,
           ticker);
 
   @AfterAll
@@ -46,9 +46,9 @@ class PartitionAllocationTest {
     assertThat(next(List.of("0", "1", "2"), List.of("3"), Set.of())).containsExactly("0");
     assertThat(next(List.of("0", "1", "2"), List.of("3"), Set.of("0"))).isEmpty();
     assertThat(next(List.of("1", "2"), List.of("3"), Set.of())).as("not allocated").isEmpty();
-    unserved = 1;
+    unsettled = 1;
     assertThat(next(List.of("1", "2"), List.of("3", "0"), Set.of())).as("not begun").isEmpty();
-    unserved = 0;
+    unsettled = 0;
     assertThat(next(List.of("1", "2"), List.of("3", "0"), Set.of())).containsExactly("1");
   }
 
