@@ -96,7 +96,7 @@ public final class HostDispatchers implements AutoCloseable {
     String id = LOOP + "-" + service + "-" + number + "-" + lanes.nextNumber();
     boolean unused =
         dispatchers.registerConfigurator(
-            id, LoopDispatcherConfigurator.of(dispatchers, LOOP, id, executor));
+            id, ExecutorDispatcherConfigurator.of(dispatchers, LOOP, id, executor));
     return id;
   }
 

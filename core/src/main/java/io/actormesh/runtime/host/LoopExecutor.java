@@ -1,8 +1,6 @@
 package io.actormesh.runtime.host;
 
 import io.netty.channel.EventLoop;
-import java.util.List;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a service's actors on the links' event loops, and moves them to the pool for good once one
- * has blocked a loop too long. Shutting it down does nothing: Pekko shuts idle executors down, and
- * the loops are not its to end.
+ * has blocked a loop too long.
  */
-final class LoopExecutor extends AbstractExecutorService {
+final class LoopExecutor extends BorrowedExecutor {
 
   private static final Logger LOG = LoggerFactory.getLogger(LoopExecutor.class);
 
@@ -83,28 +80,5 @@ final class LoopExecutor extends AbstractExecutorService {
           how,
           HostDispatchers.POOL);
     }
-  }
-
-  @Override
-  public void shutdown() {}
-
-  @Override
-  public List<Runnable> shutdownNow() {
-    return List.of();
-  }
-
-  @Override
-  public boolean isShutdown() {
-    return false;
-  }
-
-  @Override
-  public boolean isTerminated() {
-    return false;
-  }
-
-  @Override
-  public boolean awaitTermination(long timeout, TimeUnit unit) {
-    return true;
   }
 }

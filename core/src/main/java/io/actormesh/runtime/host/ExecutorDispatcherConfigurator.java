@@ -12,12 +12,12 @@ import org.apache.pekko.dispatch.MessageDispatcherConfigurator;
 import scala.concurrent.duration.FiniteDuration;
 
 /** Creates a Pekko dispatcher on an existing executor. */
-final class LoopDispatcherConfigurator extends MessageDispatcherConfigurator {
+final class ExecutorDispatcherConfigurator extends MessageDispatcherConfigurator {
 
   private final Dispatcher dispatcher;
 
-  private LoopDispatcherConfigurator(
-      Config config, DispatcherPrerequisites prerequisites, String id, LoopExecutor executor) {
+  private ExecutorDispatcherConfigurator(
+      Config config, DispatcherPrerequisites prerequisites, String id, BorrowedExecutor executor) {
     super(config, prerequisites);
     ExecutorServiceFactoryProvider provider = (name, threads) -> () -> executor;
     this.dispatcher =
@@ -31,15 +31,15 @@ final class LoopDispatcherConfigurator extends MessageDispatcherConfigurator {
   }
 
   /** For the dispatcher of the given id, with settings from the given path. */
-  static LoopDispatcherConfigurator of(
-      Dispatchers dispatchers, String path, String id, LoopExecutor executor) {
+  static ExecutorDispatcherConfigurator of(
+      Dispatchers dispatchers, String path, String id, BorrowedExecutor executor) {
     Config config =
         dispatchers
             .settings()
             .config()
             .getConfig(path)
             .withFallback(dispatchers.defaultDispatcherConfig());
-    return new LoopDispatcherConfigurator(config, dispatchers.prerequisites(), id, executor);
+    return new ExecutorDispatcherConfigurator(config, dispatchers.prerequisites(), id, executor);
   }
 
   private static FiniteDuration finite(Duration duration) {
