@@ -32,8 +32,12 @@ final class DeliveryBatch<M> {
 
   /** Sends what was added, in that order. */
   void send() {
-    for (int i = 0; i < messages.size(); i++) {
+    int last = messages.size() - 1;
+    for (int i = 0; i < last; i++) {
       actors.get(i).tell(messages.get(i));
+    }
+    if (last >= 0) {
+      KeyExecutor.sendWithoutWaking(() -> actors.get(last).tell(messages.get(last)));
     }
     actors.clear();
     messages.clear();

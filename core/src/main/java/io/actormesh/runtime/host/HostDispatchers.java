@@ -74,6 +74,20 @@ public final class HostDispatchers implements AutoCloseable {
     };
   }
 
+  /** The same for a service with an actor for each key. */
+  DispatcherSelector selectKeyed(String service, ExecutionModel model) {
+    DispatcherSelector usual = select(service, model);
+    if (model != ExecutionModel.DISPATCHER) {
+      return usual;
+    }
+    String id = POOL + "-keyed-" + number;
+    // Only the first one is registered.
+    boolean unused =
+        dispatchers.registerConfigurator(
+            id, ExecutorDispatcherConfigurator.of(dispatchers, POOL, id, new KeyExecutor(pool)));
+    return DispatcherSelector.fromConfig(id);
+  }
+
   /** Where a service runs now. */
   public Placement placement(String service) {
     LoopExecutor executor = onLoops.get(service);

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.host.ServiceSupervisor.Command;
+import io.actormesh.runtime.policy.ExecutionModel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -38,8 +39,11 @@ final class ServiceSpawner {
    */
   <C> void spawn(ServedService<C> served, Function<Instance<C>, Behavior<RunToken>> serving) {
     ServiceContext context = served.frame();
+    ExecutionModel execution = context.policy().execution();
     DispatcherSelector dispatcher =
-        environment.dispatchers().select(context.name(), context.policy().execution());
+        context.keyed()
+            ? environment.dispatchers().selectKeyed(context.name(), execution)
+            : environment.dispatchers().select(context.name(), execution);
     // A number in the name: the parent of a withdrawn service may be gone a moment later only.
     String name = "actormesh-" + context.name() + "-" + SPAWNED.incrementAndGet();
     ActorRef<Command> parent =
