@@ -70,17 +70,6 @@ final class KeyedActors<C> {
 
   private static final Duration RELEASED = Duration.ofMillis(5);
 
-  /** How often each actor is looked at in the time after which it is idle. */
-  private static final int LOOKS_PER_IDLE_TIME = 4;
-
-  /** Looking at a million actors takes a second, for which no call must wait. */
-  private static final int PARTS_OF_LOOK = 50;
-
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
-
-  /** When there are too many actors. */
-  private static final int LOOKED_AT = 8;
-
   private final ActorContext<Message> context;
   private final TimerScheduler<Message> timers;
   private final Instance<C> instance;
@@ -97,12 +86,7 @@ final class KeyedActors<C> {
   private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
   private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
   private final EarlyCalls<Early<C>> early;
-
-  /** Between looks at some of the actors. */
-  private final Duration pause;
-
-  /** How many of all it looks at then. */
-  private final double part;
+  private final IdleActors<C> idle;
 
   private KeyedActors(
       ActorContext<Message> context,
@@ -120,10 +104,7 @@ final class KeyedActors<C> {
     this.behavior = behavior;
     ActorRef<Message> self = context.getSelf();
     this.early = new EarlyCalls<>(place, partition -> self.tell(new TakeEarly(partition)));
-    Duration look = settings.idleAfter().dividedBy(LOOKS_PER_IDLE_TIME);
-    Duration portion = look.dividedBy(PARTS_OF_LOOK);
-    this.pause = portion.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : portion;
-    this.part = Math.min(1, (double) pause.toNanos() / look.toNanos());
+    this.idle = new IdleActors<>(actors, settings.idleAfter(), this::stop);
   }
 
   static <C> Behavior<RunToken> create(
@@ -140,7 +121,7 @@ final class KeyedActors<C> {
   }
 
   private Behavior<Message> run() {
-    timers.startTimerWithFixedDelay(Look.AT_IDLE, pause);
+    timers.startTimerWithFixedDelay(Look.AT_IDLE, idle.pause());
     place.keptBy(context.getSelf());
     instance.started(context.getSelf().narrow());
     return Behaviors.receive(Message.class)
@@ -273,7 +254,7 @@ final class KeyedActors<C> {
 
   private void start(KeyActor<C> actor, long now) {
     if (byRef.size() >= settings.maxActors()) {
-      makeRoom(now);
+      idle.makeRoom(now);
     }
     Behavior<Delivery<C>> served =
         Behaviors.intercept(KeyInterceptor::new, Behaviors.setup(own -> behavior.apply(actor.key)));
@@ -287,28 +268,6 @@ final class KeyedActors<C> {
     byRef.put(made, actor);
     instance.actors(byRef.size());
     byPartition.add(actor);
-  }
-
-  /**
-   * Stops an actor that has nothing to do: of the first few the one that was used longest ago.
-   * Those that were looked at go to the end, so that calls need not keep the order, which costs
-   * more the more actors there are.
-   */
-  private void makeRoom(long now) {
-    KeyActor<C> longestIdle = null;
-    for (KeyActor<C> each : actors.values().stream().limit(LOOKED_AT).toList()) {
-      actors.remove(each.key);
-      actors.put(each.key, each);
-      if (each.actor != null
-          && !each.stopping
-          && (longestIdle == null || each.usedNanos - longestIdle.usedNanos < 0)
-          && each.idle(now)) {
-        longestIdle = each;
-      }
-    }
-    if (longestIdle != null) {
-      stop(longestIdle);
-    }
   }
 
   private void stop(KeyActor<C> actor) {
@@ -373,20 +332,7 @@ final class KeyedActors<C> {
 
   private Behavior<Message> onLook() {
     calls.sweep();
-    long now = instance.nowNanos();
-    long number = (long) Math.ceil(part * actors.size());
-    for (KeyActor<C> actor : actors.values().stream().limit(number).toList()) {
-      // Asked first, so that a key in constant use forgets the streams that have ended, too.
-      boolean idle = actor.idle(now) && now - actor.usedNanos >= settings.idleAfter().toNanos();
-      if (idle) {
-        stop(actor);
-      }
-      actors.remove(actor.key);
-      if (!idle || actor.actor != null) {
-        // To the end, so that the next look is at others.
-        actors.put(actor.key, actor);
-      }
-    }
+    idle.look(instance.nowNanos());
     return Behaviors.same();
   }
 
