@@ -3,6 +3,7 @@ package io.actormesh.benchmarks.calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** Measures contenders in turns, and prints the round of each whose CPU per call is the median. */
 public final class Comparison {
@@ -51,7 +52,7 @@ public final class Comparison {
   public void print(Contender beside) {
     System.out.printf(
         Locale.ROOT,
-        "%-24s %5s %10s %9s %9s %9s %8s %8s%n",
+        "%-24s %5s %10s %9s %9s %9s %8s %8s %8s%n",
         "contender",
         "N",
         "calls/s",
@@ -59,32 +60,51 @@ public final class Comparison {
         "p99 us",
         "CPU us",
         "beside",
+        "by round",
         "failed");
     for (int outstanding : rows.stream().mapToInt(Row::outstanding).distinct().toArray()) {
-      double base = median(beside.name(), outstanding).cpuMicros();
-      rows.stream().map(Row::contender).distinct().forEach(name -> print(name, outstanding, base));
+      rows.stream()
+          .map(Row::contender)
+          .distinct()
+          .forEach(name -> print(name, outstanding, beside.name()));
     }
   }
 
-  private void print(String contender, int outstanding, double base) {
+  private void print(String contender, int outstanding, String beside) {
     Row row = median(contender, outstanding);
     System.out.printf(
         Locale.ROOT,
-        "%-24s %5d %10.0f %9.0f %9.0f %9.2f %7.2fx %8d%n",
+        "%-24s %5d %10.0f %9.0f %9.0f %9.2f %7.2fx %7.2fx %8d%n",
         contender,
         outstanding,
         row.result().perSecond(),
         row.result().micros(50),
         row.result().micros(99),
         row.cpuMicros(),
-        row.cpuMicros() / base,
+        row.cpuMicros() / median(beside, outstanding).cpuMicros(),
+        byRound(of(contender, outstanding), of(beside, outstanding)),
         row.result().failures());
+  }
+
+  /**
+   * The median of the rounds' own ratios, on which the machine's changing speed has less effect.
+   */
+  private static double byRound(List<Row> own, List<Row> beside) {
+    return IntStream.range(0, own.size())
+        .mapToDouble(round -> own.get(round).cpuMicros() / beside.get(round).cpuMicros())
+        .sorted()
+        .toArray()[own.size() / 2];
+  }
+
+  private List<Row> of(String contender, int outstanding) {
+    return rows.stream()
+        .filter(row -> row.contender().equals(contender) && row.outstanding() == outstanding)
+        .toList();
   }
 
   private Row median(String contender, int outstanding) {
     List<Row> own =
-        rows.stream()
-            .filter(row -> row.contender().equals(contender) && row.outstanding() == outstanding)
+        of(contender, outstanding).stream()
             .sorted((a, b) -> Double.compare(a.cpuMicros(), b.cpuMicros()))
             .toList();
     return own.get(own.size() / 2);
