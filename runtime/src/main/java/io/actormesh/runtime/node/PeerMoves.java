@@ -38,11 +38,14 @@ final class PeerMoves {
         || snapshot.entry(node).filter(entry -> entry.state() == NodeState.DRAINING).isPresent();
   }
 
-  /** Whether every node has confirmed that may get a partition, also if it is unreachable now. */
+  /** Whether every node has confirmed that may get a partition. */
   static boolean allKnow(String service, EntryConfirmation confirmation, RegistrySnapshot now) {
-    return now.entries().values().stream()
-        .filter(one -> !now.leaving().contains(one.id()) || one.services().containsKey(service))
-        .allMatch(one -> confirmation.confirmedBy().contains(one.id()));
+    // Members of which this node has no entry yet are named only as silent or unreachable.
+    return confirmation.complete()
+        && now.unreachable().isEmpty()
+        && now.entries().values().stream()
+            .filter(one -> !now.leaving().contains(one.id()) || one.services().containsKey(service))
+            .allMatch(one -> confirmation.confirmedBy().contains(one.id()));
   }
 
   boolean offer(int partition) {

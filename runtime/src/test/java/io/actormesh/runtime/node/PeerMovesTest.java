@@ -9,6 +9,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,5 +67,15 @@ class PeerMovesTest {
     assertThat(PeerMoves.allKnow(SERVICE, alone, snapshot(Set.of(OTHER), without))).isTrue();
     assertThat(PeerMoves.allKnow(SERVICE, alone, snapshot(Set.of(OTHER), OFFERING))).isFalse();
     assertThat(PeerMoves.allKnow(SERVICE, alone, snapshot(Set.of(), without))).isFalse();
+  }
+
+  @Test
+  void anOfferIsNotKnownWhileAMemberWithoutAnEntryIsSilentOrUnreachable() {
+    EntryConfirmation silent = new EntryConfirmation(Set.of(SELF), Set.of(OTHER));
+    EntryConfirmation notAsked = new EntryConfirmation(Set.of(SELF), Set.of());
+    RegistrySnapshot unreachable = RegistrySnapshot.of(1, SELF, Map.of(), Set.of(OTHER), Set.of());
+
+    assertThat(PeerMoves.allKnow(SERVICE, silent, snapshot(Set.of()))).isFalse();
+    assertThat(PeerMoves.allKnow(SERVICE, notAsked, unreachable)).isFalse();
   }
 }
