@@ -11,9 +11,10 @@ import java.util.regex.Pattern;
  * @param insert stores events
  * @param insertTagged stores events and their tags
  * @param select reads events of an actor in their order
- * @param highest reads the highest sequence number of an actor, deleted events included
+ * @param highestAndSelect first reads the highest sequence number of an actor, deleted events
+ *     included
  */
-record JournalSql(String insert, String insertTagged, String select, String highest) {
+record JournalSql(String insert, String insertTagged, String select, String highestAndSelect) {
 
   /**
    * The primary key refuses an actor that is behind only as long as the events that it has missed
@@ -72,7 +73,7 @@ record JournalSql(String insert, String insertTagged, String select, String high
         named(INSERT, tables),
         named(INSERT_TAGGED, tables),
         named(SELECT, tables),
-        named(HIGHEST, tables));
+        named(HIGHEST + ";" + SELECT, tables));
   }
 
   private static String named(String statement, Config tables) {

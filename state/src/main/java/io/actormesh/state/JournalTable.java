@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.state.JournalRow.Value;
+import io.actormesh.state.ReadAhead.Page;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Stores and reads rows of a journal in PostgreSQL, each time with one statement. Blocks. */
+/** Stores and reads rows of a journal in PostgreSQL, each time with one round trip. Blocks. */
 final class JournalTable {
 
   /** SQL states: a null where none may be, and a key that is there already. */
@@ -77,23 +78,27 @@ final class JournalTable {
       select.setLong(2, from);
       select.setLong(3, to);
       select.setLong(4, most);
-      List<JournalRow> rows = new ArrayList<>();
       try (ResultSet found = select.executeQuery()) {
-        while (found.next()) {
-          rows.add(
-              new JournalRow(
-                  id,
-                  found.getLong(1),
-                  found.getString(2),
-                  found.getLong(3),
-                  requireNonNullElse(found.getString(4), ""),
-                  value(found, 5),
-                  found.getObject(8) == null ? null : value(found, 8),
-                  List.of()));
-        }
+        return rows(id, found);
       }
-      return rows;
     }
+  }
+
+  private static List<JournalRow> rows(String id, ResultSet found) throws SQLException {
+    List<JournalRow> rows = new ArrayList<>();
+    while (found.next()) {
+      rows.add(
+          new JournalRow(
+              id,
+              found.getLong(1),
+              found.getString(2),
+              found.getLong(3),
+              requireNonNullElse(found.getString(4), ""),
+              value(found, 5),
+              found.getObject(8) == null ? null : value(found, 8),
+              List.of()));
+    }
+    return rows;
   }
 
   private static Value value(ResultSet found, int first) throws SQLException {
@@ -103,12 +108,29 @@ final class JournalTable {
         found.getBytes(first + 2));
   }
 
-  /** The number of an actor's last event; 0 if it has stored none. */
-  long highest(Connection connection, String id) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(sql.highest())) {
-      select.setString(1, id);
-      try (ResultSet found = select.executeQuery()) {
-        return found.next() ? found.getLong(1) : 0;
+  /**
+   * The number of an actor's last event, 0 if it has stored none, and the first of its events from
+   * a number to that one. The driver sends both statements at once.
+   */
+  Page<JournalRow> firstPage(Connection connection, String id, long from, long most)
+      throws SQLException {
+    try (PreparedStatement both = connection.prepareStatement(sql.highestAndSelect())) {
+      both.setString(1, id);
+      both.setString(2, id);
+      both.setLong(3, from);
+      both.setLong(4, Long.MAX_VALUE);
+      both.setLong(5, most);
+      both.execute();
+      long highest;
+      try (ResultSet found = both.getResultSet()) {
+        highest = found.next() ? found.getLong(1) : 0;
+      }
+      both.getMoreResults();
+      try (ResultSet found = both.getResultSet()) {
+        List<JournalRow> rows = rows(id, found);
+        // Another writer may have stored some between the two statements.
+        rows.removeIf(row -> row.sequenceNumber() > highest);
+        return new Page<>(from, highest, rows);
       }
     }
   }

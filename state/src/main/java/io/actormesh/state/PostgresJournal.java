@@ -3,6 +3,9 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
+import io.actormesh.state.ReadAhead.Page;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +37,7 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
   private final InstantSource clock = InstantSource.system();
   private final JournalTable table;
   private final WriteQueue<JournalRow> writes;
+  private final ReadAhead<JournalRow> ahead = new ReadAhead<>();
   private final int page;
 
   /** By actor. Its successor must not recover before it is known what became of them. */
@@ -90,7 +94,14 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
         writing
             .getOrDefault(id, CompletableFuture.completedFuture(true))
             .handle((done, failure) -> id)
-            .thenCompose(over -> statements.run(connection -> table.highest(connection, id))));
+            .thenCompose(over -> statements.run(connection -> readAhead(connection, id, from))));
+  }
+
+  /** Pekko asks next for the events after the number that it has given. */
+  private long readAhead(Connection connection, String id, long after) throws SQLException {
+    Page<JournalRow> first = table.firstPage(connection, id, after + 1, page);
+    ahead.keep(id, first);
+    return first.highest();
   }
 
   @Override
@@ -101,8 +112,12 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
 
   private CompletableFuture<BoxedUnit> replay(
       String id, long from, long to, long most, Function1<PersistentRepr, BoxedUnit> replayed) {
-    return statements
-        .run(connection -> table.select(connection, id, from, to, Math.min(page, most)))
+    long size = Math.min(page, most);
+    return ahead
+        .take(id, from, to)
+        .filter(rows -> rows.size() <= size)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> statements.run(connection -> table.select(connection, id, from, to, size)))
         .thenCompose(
             rows -> {
               rows.forEach(row -> replayed.apply(row.read(serialization)));
