@@ -15,12 +15,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** Adds things to carts all the time, each of them once, and knows what must be there. */
@@ -42,6 +44,7 @@ final class CartLoad {
   private final int number;
   private final Queue<Added> added = new ConcurrentLinkedQueue<>();
   private final Queue<CompletableFuture<?>> calls = new ConcurrentLinkedQueue<>();
+  private final IntUnaryOperator cartOfCall;
   private final AtomicInteger numbers = new AtomicInteger();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
@@ -51,6 +54,26 @@ final class CartLoad {
    * @param name what the keys of its carts begin with
    */
   CartLoad(ServiceClient<Cart.Command> carts, String name, int number, int callsPerSecond) {
+    this(carts, name, number, callsPerSecond, call -> call % number);
+  }
+
+  /**
+   * Calls each cart once, and then any. If they went on in turn, all of them would store their
+   * snapshots in the same seconds.
+   */
+  static CartLoad atRandom(ServiceClient<Cart.Command> carts, int number, int callsPerSecond) {
+    Random random = new Random(1);
+    return new CartLoad(
+        carts, "c", number, callsPerSecond, call -> call < number ? call : random.nextInt(number));
+  }
+
+  private CartLoad(
+      ServiceClient<Cart.Command> carts,
+      String name,
+      int number,
+      int callsPerSecond,
+      IntUnaryOperator cartOfCall) {
+    this.cartOfCall = cartOfCall;
     this.carts = carts;
     this.name = name;
     this.number = number;
@@ -65,7 +88,7 @@ final class CartLoad {
 
   private void add() {
     int call = numbers.getAndIncrement();
-    int cart = call % number;
+    int cart = cartOfCall.applyAsInt(call);
     String item = "n" + call;
     long began = System.nanoTime();
     calls.add(

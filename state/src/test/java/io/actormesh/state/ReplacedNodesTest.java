@@ -55,8 +55,8 @@ class ReplacedNodesTest {
   private static final String[] COLLECTIONS_FIRST = {
     "-XX:ThreadPriorityPolicy=1",
     "-XX:VMThreadPriority=0",
-    "-XX:JavaPriority5_To_OSPriority=7",
-    "-XX:CompilerThreadPriority=7"
+    "-XX:JavaPriority5_To_OSPriority=10",
+    "-XX:CompilerThreadPriority=10"
   };
 
   @TempDir Path folder;
@@ -71,9 +71,10 @@ class ReplacedNodesTest {
       mesh.start(IntStream.range(0, NODES).mapToObj(at -> node(mesh, at, database)).toList());
       MeshNode driver = OneWriterTest.driver(mesh, PROFILE);
       try {
+        long loaded = System.nanoTime();
         CartLoad load =
-            new CartLoad(driver.client(Cart.CONTRACT).inline(), "c", CARTS, CALLS_PER_SECOND);
-        OneWriterTest.served(load, System.nanoTime());
+            CartLoad.atRandom(driver.client(Cart.CONTRACT).inline(), CARTS, CALLS_PER_SECOND);
+        OneWriterTest.served(load, loaded);
         long began = System.nanoTime();
         for (int turn = 0; turn < REPLACEMENTS; turn++) {
           leave(mesh.nodes().get(turn), load);
