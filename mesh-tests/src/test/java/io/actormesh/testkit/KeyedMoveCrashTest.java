@@ -1,0 +1,103 @@
+package io.actormesh.testkit;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.node.ServiceEndpoint;
+import io.actormesh.testkit.Account.Balance;
+import io.actormesh.testkit.Account.Pay;
+import java.util.BitSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A node crashes while a partition is on its way from it or to it. */
+@Timeout(value = 4, unit = TimeUnit.MINUTES)
+class KeyedMoveCrashTest {
+
+  private static final int NODES = 4;
+  private static final int LEAVING = 3;
+
+  @Test
+  void allKeysAreServedAfterACrashOfTheNodeThatOffersAPartition() throws Exception {
+    crashWhileAny(MovingPartitions::offered);
+  }
+
+  @Test
+  void allKeysAreServedAfterACrashOfTheNodeThatWantsAPartition() throws Exception {
+    crashWhileAny(MovingPartitions::wanted);
+  }
+
+  private static void crashWhileAny(Function<MovingPartitions, BitSet> moving) throws Exception {
+    try (MeshCluster mesh = mesh()) {
+      mesh.awaitVisible("account", NODES);
+      MeshNode caller = mesh.node(NODES);
+      ServiceClient<Account.Command> accounts = caller.client(Account.CONTRACT);
+      await().atMost(60, SECONDS).until(() -> places(accounts).size() == NODES);
+      CompletableFuture<Integer> crashing = new CompletableFuture<>();
+      var unusedAsItEndsWithTheNode =
+          caller
+              .services()
+              .listen(
+                  "account",
+                  all ->
+                      all.stream()
+                          .filter(one -> !moving.apply(MovingPartitions.of(one.labels())).isEmpty())
+                          .forEach(one -> crashing.complete(place(one))));
+
+      var unusedAsTheNodeMayCrash = mesh.node(LEAVING).drain();
+      int crashed = crashing.get(60, SECONDS);
+      mesh.kill(mesh.node(crashed));
+
+      // What is sent before the link has noticed fails, as it may have run there.
+      await().atMost(90, SECONDS).ignoreExceptions().until(() -> !places(accounts).isEmpty());
+      assertThat(places(accounts)).doesNotContain(crashed);
+      Account.assertNeverTwo();
+    }
+  }
+
+  private static int place(ServiceEndpoint endpoint) {
+    return Integer.parseInt(endpoint.endpoint().replaceAll("node-(\\d+)/.*", "$1"));
+  }
+
+  /** Pays to so many accounts that every partition has some. */
+  private static Set<Integer> places(ServiceClient<Account.Command> accounts) throws Exception {
+    Set<Integer> places = new TreeSet<>();
+    for (int i = 0; i < 400; i++) {
+      String account = "moving-crash-" + i;
+      Balance balance =
+          accounts
+              .<Balance>ask(replyTo -> new Pay(account, 1, replyTo))
+              .toCompletableFuture()
+              .get(55, SECONDS);
+      places.add(balance.place());
+    }
+    return places;
+  }
+
+  /** The last node only calls. */
+  private static MeshCluster mesh() {
+    return MeshCluster.builder()
+        .nodes(NODES + 1)
+        .config("actormesh.services.account.deadline = 50 s")
+        .each(
+            (node, place) -> {
+              if (place < NODES) {
+                node.host(
+                    Account.CONTRACT,
+                    Placement.keyed("account"),
+                    account -> Account.create(account, place));
+              }
+            })
+        .start();
+  }
+}
