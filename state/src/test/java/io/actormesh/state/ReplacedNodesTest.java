@@ -166,12 +166,14 @@ class ReplacedNodesTest {
   }
 
   private static void say(String what, CartLoad load, long since) {
-    System.out.printf(
-        "Replaced nodes, %s: median %d ms, 99 %% %d ms, longest %d ms, failed %d%n",
-        what,
-        load.millis(since, 0.5),
-        load.millis(since, 0.99),
-        load.millis(since, 1),
-        load.failedSince(since).size());
+    // In one piece: printf would let log lines in between.
+    System.out.println(
+        "Replaced nodes, %s: median %d ms, 99 %% %d ms, longest %d ms, failed %d"
+            .formatted(
+                what,
+                load.millis(since, 0.5),
+                load.millis(since, 0.99),
+                load.millis(since, 1),
+                load.failedSince(since).size()));
   }
 }
