@@ -26,11 +26,17 @@ import java.util.stream.Stream;
  * with some numbers of keys, and raw Pekko sharding with ask.
  *
  * <p>Arguments: seconds of warm-up per contender (default 10), seconds per measurement (default 5),
- * rounds (default 3), and then options for the serving JVMs.
+ * rounds (default 3), and then options for the serving JVMs (default: those that the manual gives
+ * for many keys).
  */
 public final class KeyedBenchmark {
 
   private static final int[] KEYS = {1_000, 10_000, 100_000, 1_000_000};
+
+  /** Huge pages are an option of Linux alone. */
+  private static final List<String> FOR_MANY_KEYS =
+      List.of(
+          "-XX:+UseParallelGC", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages");
 
   private KeyedBenchmark() {}
 
@@ -38,7 +44,8 @@ public final class KeyedBenchmark {
     double warmUp = argument(arguments, 0, 10);
     double seconds = argument(arguments, 1, 5);
     int rounds = (int) argument(arguments, 2, 3);
-    List<String> jvm = Stream.of(arguments).skip(3).toList();
+    List<String> jvm = arguments.length > 3 ? Stream.of(arguments).skip(3).toList() : FOR_MANY_KEYS;
+    System.out.println("serving JVMs: " + String.join(" ", jvm));
     int rawPort = freePort();
     RawSharding raw = RawSharding.start(rawPort, rawPort, false);
     List<Process> rawServer = List.of(server("pekko", rawPort, jvm));
