@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.Failover;
 import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.policy.OperationPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,21 @@ final class AttemptHistory {
   /** The attempts that have failed, in order. */
   List<Attempt> failed() {
     return failed;
+  }
+
+  /**
+   * Whether the call's work was begun: an attempt that was refused does not undo an earlier one.
+   *
+   * @param last what the failure that ends the call says
+   */
+  Started started(Started last) {
+    Started furthest = last;
+    for (Attempt attempt : failed) {
+      if (furthest == Started.NO || attempt.started() == Started.YES) {
+        furthest = attempt.started();
+      }
+    }
+    return furthest;
   }
 
   /** Remembers a failed attempt, so that other endpoints come first from now on. */

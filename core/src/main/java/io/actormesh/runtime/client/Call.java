@@ -326,7 +326,7 @@ final class Call<C> implements LimitedCall, Work {
         target.key().operation(),
         message,
         history.failed(),
-        started,
+        history.started(started),
         retryAfter,
         decided(code) ? target.decisions().of(this) : null,
         code == FailureCode.DEADLINE ? time() : null);

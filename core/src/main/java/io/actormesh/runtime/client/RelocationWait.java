@@ -81,18 +81,13 @@ final class RelocationWait implements EndpointWaitRule {
       String message = "All " + most + " calls that may wait already do.";
       call.fail(
           FailureCode.MOVING_LIMIT,
-          started(call),
+          Started.NO,
           message,
           RETRY_AFTER,
           new LimitReached("throttle.moving-calls", most, false));
     } else {
-      call.fail(FailureCode.MOVING, started(call), where(endpoints), RETRY_AFTER);
+      call.fail(FailureCode.MOVING, Started.NO, where(endpoints), RETRY_AFTER);
     }
-  }
-
-  private static Started started(Call<?> call) {
-    AttemptFailure last = call.history.lastFailure();
-    return last == null ? Started.NO : last.started();
   }
 
   /** What is known of its place. */

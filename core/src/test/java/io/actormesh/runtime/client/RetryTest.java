@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -136,6 +138,24 @@ class RetryTest {
       caller.pass(Duration.ofMillis(75));
       assertThat(call).isCompleted();
       assertThat(caller.called.subList(0, 2)).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void aCallThatRanOnceCountsAsStartedThoughItsLastAttemptWasRefused() throws Exception {
+    String policy = "errands { idempotent = on, retry.failures = on, max-attempts = 2 }";
+    try (TestClients caller = caller(policy).instances(READY, READY)) {
+      caller.refuse(
+          call ->
+              refusal(call.attempt() == 1 ? RefusalReason.FAILED : RefusalReason.QUEUE_FULL, 0));
+
+      CompletableFuture<?> call = caller.call(SECOND);
+      caller.pass(Duration.ofMillis(75));
+
+      MeshFailure failure = failure(call);
+      assertThat(failure.code()).isEqualTo(FailureCode.QUEUE_FULL);
+      assertThat(failure.attempts()).map(Attempt::started).containsExactly(Started.YES, Started.NO);
+      assertThat(failure.started()).isEqualTo(Started.YES);
     }
   }
 
