@@ -142,7 +142,9 @@ final class BodyCollector
 
     private ProblemDetails gone() {
       return ProblemDetails.of(
-          FailureCode.CANCELLED, "The client closed the connection before its body was complete.");
+              FailureCode.CANCELLED,
+              "The client closed the connection before its body was complete.")
+          .beforeCall();
     }
   }
 }

@@ -9,6 +9,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Phase;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.http.RefusedRequest;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -322,11 +323,14 @@ final class IngressHandler {
     Duration left = deadline.minusNanos(wiring.ticker().nowNanos() - exchange.startedNanos);
     if (left.isNegative() || left.isZero()) {
       throw new DeadlineExceeded(
-          FailureDetail.of(
+          new FailureDetail(
                   FailureCode.DEADLINE,
                   route.contract().name(),
                   route.operation().name(),
-                  "The deadline of " + deadline.toMillis() + " ms passed before the body was read.")
+                  "The deadline of " + deadline.toMillis() + " ms passed before the body was read.",
+                  List.of(),
+                  Started.NO,
+                  null)
               .by(new LimitReached("deadline", deadline.toMillis(), false)),
           Phase.UNSENT);
     }

@@ -215,6 +215,27 @@ class IngressBodiesTest {
   }
 
   @Test
+  void aDeadlineThatPassesWhileTheBodyComesLeavesTheCallUnstarted() throws Exception {
+    try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
+      connection.send(
+          RawHttp.head(
+              "POST /shop/greet HTTP/1.1",
+              "Host: a",
+              "Content-Type: application/json",
+              "Mesh-Deadline: 1ms",
+              "Content-Length: 14"));
+      await().atMost(Duration.ofSeconds(20)).until(() -> ingress.ingress.inFlight() == 1);
+      long admitted = System.nanoTime();
+      await().until(() -> System.nanoTime() - admitted > Duration.ofMillis(1).toNanos());
+
+      assertThat(connection.send("{\"name\":\"Ann\"}").response())
+          .startsWith("HTTP/1.1 504 ")
+          .contains("before the body was read", "\"started\":\"no\",\"phase\":\"unsent\"");
+    }
+    assertThat(ingress.gateway.messages).isEmpty();
+  }
+
+  @Test
   void aBodyThatStopsHalfWayIsTimedOut() throws Exception {
     try (IngressFixture impatient = new IngressFixture(withBodyTimeout(Duration.ofMillis(200)));
         RawHttp connection = new RawHttp(impatient.ingress.port())) {

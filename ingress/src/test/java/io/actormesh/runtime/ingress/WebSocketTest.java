@@ -153,7 +153,8 @@ class WebSocketTest {
     for (int i = 0; i < 3; i++) {
       many.socket.sendText(" ".repeat(500), false).get(20, SECONDS);
     }
-    assertThat(many.next()).contains("Message 2 is larger than 1000 bytes.");
+    assertThat(many.next())
+        .contains("Message 2 is larger than 1000 bytes.", "\"started\":\"maybe\"");
     assertThat(many.close()).isEqualTo(1011);
     await()
         .atMost(Duration.ofSeconds(20))
@@ -305,7 +306,7 @@ class WebSocketTest {
 
     CompletableFuture<?> stopped = ingress.ingress.stop().toCompletableFuture();
 
-    assertThat(client.next()).contains("MESH-DRAINING");
+    assertThat(client.next()).contains("MESH-DRAINING", "\"started\":\"maybe\"");
     assertThat(client.close()).isEqualTo(1011);
     stopped.get(20, SECONDS);
     assertThat(ingress.observer.streamsEnded).containsExactly("GET /feeds/{id} drained");

@@ -192,18 +192,29 @@ class AccessLoggedMeshTest {
 
   @Test
   void aBodyThatStopsHalfWayIsTold() throws Exception {
-    try (Socket socket =
-        new Socket(InetAddress.getLoopbackAddress(), ingress.httpPort().orElseThrow())) {
-      socket.setSoTimeout(20_000);
-      String head =
-          "POST /errand/note HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
-              + ("X-Request-Id: " + id + "\r\n")
-              + "Content-Length: 14\r\n\r\n{\"te";
-      socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+    try (Socket socket = sendHalfABody()) {
       String answer = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
       assertThat(answer).isEqualTo("HTTP/1.1 408");
       refused(408, 408, "MESH-BODY-TIMEOUT");
     }
+  }
+
+  @Test
+  void aClientThatLeavesBeforeItsBodyIsCompleteHasStartedNothing() throws Exception {
+    sendHalfABody().close();
+
+    texts(lines.of(id), "started", "no");
+  }
+
+  private Socket sendHalfABody() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), ingress.httpPort().orElseThrow());
+    socket.setSoTimeout(20_000);
+    String head =
+        "POST /errand/note HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+            + ("X-Request-Id: " + id + "\r\n")
+            + "Content-Length: 14\r\n\r\n{\"te";
+    socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+    return socket;
   }
 
   @Test

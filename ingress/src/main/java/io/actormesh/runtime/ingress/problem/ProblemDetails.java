@@ -69,6 +69,16 @@ public record ProblemDetails(
     return with(parts -> parts.status = other);
   }
 
+  /** For a problem that comes before the call, whatever its code says of itself. */
+  public ProblemDetails beforeCall() {
+    return with(parts -> parts.started = Started.NO);
+  }
+
+  /** For a problem that comes after the call was made: the service may have begun its work. */
+  public ProblemDetails afterCall() {
+    return started == Started.NO ? with(parts -> parts.started = Started.MAYBE) : this;
+  }
+
   public ProblemDetails target(String itsService, String itsOperation) {
     return with(
         parts -> {

@@ -80,7 +80,7 @@ public final class OpenStream {
 
   /** Ends the stream before its time, with words for the client. The first time counts. */
   void cut(StreamEnd end, ProblemDetails problem) {
-    Cut mine = new Cut(end, problem);
+    Cut mine = new Cut(end, problem.afterCall());
     if (cut.compareAndSet(null, mine)) {
       Cutter by = cutter.get();
       if (by != null) {

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
-import org.jspecify.annotations.Nullable;
 
 /** A request body as the argument stream of an operation. */
 final class RequestBodyStream {
@@ -59,8 +58,9 @@ final class RequestBodyStream {
             (never, failure) -> {
               if (failure != null) {
                 // Before others learn of it by another way. Also ends the stream of replies.
-                open.cut(how(failure), problem(failure));
-                if (first.completeExceptionally(failure)) {
+                ProblemDetails problem = problem(failure).afterCall();
+                open.cut(how(problem), problem);
+                if (first.completeExceptionally(new InvalidRequestException(problem))) {
                   cancel(reply);
                 }
               }
@@ -88,12 +88,12 @@ final class RequestBodyStream {
     }
   }
 
-  private static StreamEnd how(Throwable failure) {
-    return problem(failure).status() == 499 ? StreamEnd.CANCELLED : StreamEnd.INVALID;
+  private static StreamEnd how(ProblemDetails problem) {
+    return problem.status() == 499 ? StreamEnd.CANCELLED : StreamEnd.INVALID;
   }
 
   /** Nothing else breaks a stream. */
-  private static ProblemDetails problem(@Nullable Throwable failure) {
-    return ((InvalidRequestException) java.util.Objects.requireNonNull(failure)).problem();
+  private static ProblemDetails problem(Throwable failure) {
+    return ((InvalidRequestException) failure).problem();
   }
 }

@@ -65,6 +65,16 @@ class RequestBodyStreamTest {
   }
 
   @Test
+  void anUploadThatBreaksOffIsNotSaidToBeSafeToRepeat() throws Exception {
+    HttpResponse<String> wrong =
+        ingress.send(lines("/sums/a", "{\"value\":1}\n{\"value\":\"x\"}\n"));
+    HttpResponse<String> uncalled = ingress.send(lines("/sums/a?other=1", "{\"value\":1}\n"));
+
+    assertThat(wrong.body()).contains("MESH-BAD-REQUEST", "\"started\":\"maybe\"");
+    assertThat(uncalled.body()).contains("MESH-BAD-REQUEST", "\"started\":\"no\"");
+  }
+
+  @Test
   void aWrongLineIsNamedWithItsNumberAndPath() throws Exception {
     HttpResponse<String> wrong =
         ingress.send(lines("/sums/a", "{\"value\":1}\n\n{\"value\":\"x\"}\n{\"value\":2}\n"));
@@ -273,7 +283,9 @@ class RequestBodyStreamTest {
       CompletableFuture<?> stopped =
           ingress.ingress.terminate(Duration.ofSeconds(4)).toCompletableFuture();
 
-      assertThat(connection.head()).startsWith("HTTP/1.1 503 ");
+      assertThat(connection.response())
+          .startsWith("HTTP/1.1 503 ")
+          .contains("MESH-DRAINING", "\"started\":\"maybe\"");
       stopped.get(20, SECONDS);
     }
     assertThat(ingress.observer.streamsEnded).containsExactly("POST /sums/{name} drained");
