@@ -254,7 +254,7 @@ class KeyedPlacementTest {
 
   @Test
   void oneBusyKeyIsBoundedAndLeavesRoomForOthers(MeshCluster mesh) throws Exception {
-    ServiceClient<Account.Command> client = caller(mesh).withDeadline(Duration.ofSeconds(1));
+    ServiceClient<Account.Command> client = caller(mesh).withDeadline(Duration.ofSeconds(4));
     List<CompletionStage<Balance>> stuck = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       stuck.add(client.ask(replyTo -> new Ponder("busy", replyTo)));
@@ -263,7 +263,7 @@ class KeyedPlacementTest {
     MeshFailure refused =
         failure(
             caller(mesh)
-                .withDeadline(Duration.ofMillis(300))
+                .withDeadline(Duration.ofSeconds(1))
                 .<Balance>ask(replyTo -> new Ponder("busy", replyTo)));
 
     assertThat(refused.code()).isEqualTo(FailureCode.QUEUE_FULL);

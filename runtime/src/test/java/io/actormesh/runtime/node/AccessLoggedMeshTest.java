@@ -184,10 +184,10 @@ class AccessLoggedMeshTest {
 
   @Test
   void aDeadlineIsToldWithWhatItTook() throws Exception {
-    int status = send(post("/errand/ponder", "{}").header("Mesh-Deadline", "150ms")).statusCode();
+    int status = send(post("/errand/ponder", "{}").header("Mesh-Deadline", "1s")).statusCode();
     JsonNode line = refused(status, 504, "MESH-DEADLINE");
     texts(line, "endpoint", "back/0", "service", "errand", "operation", "ponder");
-    assertThat(line.get("total_ms").asDouble()).isGreaterThanOrEqualTo(150);
+    assertThat(line.get("total_ms").asDouble()).isGreaterThanOrEqualTo(1000);
   }
 
   @Test

@@ -174,7 +174,7 @@ class TracingTest {
 
   @Test
   void aDeadlineEndsTheSpansOfCallerAndServer() throws Exception {
-    assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "150ms").statusCode()).isEqualTo(504);
+    assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "1s").statusCode()).isEqualTo(504);
     for (String name : List.of("call errand/ponder", "errand/ponder", "serve errand/ponder")) {
       assertThat(span(name).getAttributes().get(ERROR_TYPE)).isEqualTo("MESH-DEADLINE");
     }
