@@ -1,10 +1,14 @@
 package io.actormesh.testkit;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,6 +79,22 @@ final class Account {
   private static Balance plus(Balance balance, int amount) {
     return new Balance(
         balance.account(), balance.sum() + amount, balance.place(), balance.incarnation());
+  }
+
+  /** Pays to so many accounts whose names begin alike, and returns the nodes that have them. */
+  static Set<Integer> places(ServiceClient<Command> accounts, String prefix, int count)
+      throws Exception {
+    Set<Integer> places = new TreeSet<>();
+    for (int i = 0; i < count; i++) {
+      String account = prefix + i;
+      Balance balance =
+          accounts
+              .<Balance>ask(replyTo -> new Pay(account, 1, replyTo))
+              .toCompletableFuture()
+              .get(55, SECONDS);
+      places.add(balance.place());
+    }
+    return places;
   }
 
   static int alive() {

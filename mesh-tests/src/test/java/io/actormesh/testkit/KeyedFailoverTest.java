@@ -8,10 +8,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
-import io.actormesh.testkit.Account.Balance;
-import io.actormesh.testkit.Account.Pay;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Crashes, while Pekko's own singletons would wait for a minute after the removal of a node. */
@@ -30,19 +27,8 @@ class KeyedFailoverTest {
         Account.CONTRACT, Placement.keyed("account"), account -> Account.create(account, place));
   }
 
-  /** Where the accounts are that have just been paid to. */
   private static Set<Integer> places(ServiceClient<Account.Command> accounts) throws Exception {
-    Set<Integer> places = new TreeSet<>();
-    for (int i = 0; i < 60; i++) {
-      String account = "a" + i;
-      Balance balance =
-          accounts
-              .<Balance>ask(replyTo -> new Pay(account, 1, replyTo))
-              .toCompletableFuture()
-              .get(55, SECONDS);
-      places.add(balance.place());
-    }
-    return places;
+    return Account.places(accounts, "a", 60);
   }
 
   @Test

@@ -9,11 +9,8 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceEndpoint;
-import io.actormesh.testkit.Account.Balance;
-import io.actormesh.testkit.Account.Pay;
 import java.util.BitSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -71,17 +68,7 @@ class KeyedMoveCrashTest {
 
   /** Pays to so many accounts that every partition has some. */
   private static Set<Integer> places(ServiceClient<Account.Command> accounts) throws Exception {
-    Set<Integer> places = new TreeSet<>();
-    for (int i = 0; i < 400; i++) {
-      String account = "moving-crash-" + i;
-      Balance balance =
-          accounts
-              .<Balance>ask(replyTo -> new Pay(account, 1, replyTo))
-              .toCompletableFuture()
-              .get(55, SECONDS);
-      places.add(balance.place());
-    }
-    return places;
+    return Account.places(accounts, "moving-crash-", 400);
   }
 
   /** The last node only calls. */
