@@ -241,7 +241,7 @@ public enum FailureCode {
       413,
       NO,
       "The request's body is larger than the ingress accepts.",
-      "Send less, or raise actormesh.ingress.max-body."),
+      "Send less, or raise actormesh.ingress.max-body; in a stream, stream.max-element."),
   BODY_TIMEOUT(
       "MESH-BODY-TIMEOUT",
       408,

@@ -116,7 +116,8 @@ class IngressBodiesTest {
                   + "\"code\":\"MESH-BODY-TOO-LARGE\",\"service\":\"shop\",\"operation\":\"greet\","
                   + "\"started\":\"no\","
                   + "\"limit\":{\"name\":\"ingress.max-body\",\"value\":1000},"
-                  + "\"fix\":\"Send less, or raise actormesh.ingress.max-body.\","
+                  + "\"fix\":\"Send less, or raise actormesh.ingress.max-body; in a stream,"
+                  + " stream.max-element.\","
                   + "\"requestId\":\"r1\"}");
       assertThat(connection.isClosed()).isTrue();
     }
