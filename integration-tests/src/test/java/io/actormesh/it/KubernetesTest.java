@@ -98,7 +98,9 @@ class KubernetesTest {
     node.jvm("-Dconfig.resource=it.conf", "-Dactormesh.node.labels-file=" + labels)
         .jvm(discovery + "method=kubernetes", discovery + "name=greeter")
         .jvm(discovery + "port-name=contact", discovery + "required-nodes=" + NODES)
-        .jvm(discovery + "stable-margin=1s");
+        .jvm(discovery + "stable-margin=1s")
+        // No node fails here, and five that start at once on two cores can be silent for seconds.
+        .jvm("-Dactormesh.cluster.failure-detector.acceptable-pause=60s");
     api.add(pod(name, node.adminPort()));
     return node;
   }
