@@ -34,6 +34,9 @@ class DashboardFiguresTest {
   private static Browser browser;
   private static ShopMesh mesh;
 
+  /** The traffic just after the calls: rates are those of the last 10 s, and tests come later. */
+  private static JsonNode busy;
+
   private Page page;
   private RecordedAnswers told;
 
@@ -45,9 +48,12 @@ class DashboardFiguresTest {
     for (int i = 0; i < 2; i++) {
       assertThat(mesh.loseOne(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
     }
-    await()
-        .atMost(Duration.ofSeconds(20))
-        .until(() -> mesh.json("traffic").at("/calls/failuresPerSecond").asDouble() > 0);
+    busy =
+        await()
+            .atMost(Duration.ofSeconds(20))
+            .until(
+                () -> mesh.json("traffic"),
+                traffic -> traffic.at("/calls/failuresPerSecond").asDouble() > 0);
   }
 
   @AfterAll
@@ -73,6 +79,7 @@ class DashboardFiguresTest {
 
   @Test
   void theOverviewShowsWhoCallsWhomAndHowThatGoes() throws Exception {
+    told.record("traffic", busy);
     go("");
     Map<String, Object> services = cells("Services");
 

@@ -31,6 +31,11 @@ final class RecordedAnswers {
     return frozen;
   }
 
+  /** Gives the page what the node has answered earlier. */
+  void record(String path, JsonNode earlier) {
+    answers.put(path, earlier.toString());
+  }
+
   /**
    * What the page was told.
    *
