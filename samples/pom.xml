@@ -26,6 +26,8 @@
     <!-- An application may read the clock and print. -->
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- They run beside the integration tests, whose JVMs need the processor to stay in their meshes. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
