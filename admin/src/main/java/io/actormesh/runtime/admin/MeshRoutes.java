@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.SchemaOperations;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
@@ -115,6 +116,11 @@ final class MeshRoutes {
       return CompletableFuture.completedStage(unknownService(mesh, name, path));
     }
     Optional<String> key = request.getUri().query().get("key").filter(text -> !text.isEmpty());
+    Optional<String> problem = key.flatMap(text -> HeldPartitions.problem("The key", text));
+    if (problem.isPresent()) {
+      return CompletableFuture.completedStage(
+          JsonResponses.problem(FailureCode.BAD_REQUEST, 400, problem.get() + ".", path));
+    }
     return figures(
         request,
         (scope, all) ->

@@ -233,6 +233,9 @@ class AdminServerTest {
     assertThat(keys.at("/key/partition").asInt()).isEqualTo(partition);
     assertThat(keys.at("/key/endpoint").asText()).isEqualTo(partition == 2 ? "" : "n1/0");
 
+    HttpResponse<String> tooLong = get("/mesh/v1/services/cart/keys?key=" + "x".repeat(201));
+    assertThat(tooLong.statusCode()).isEqualTo(400);
+    assertThat(tooLong.body()).contains("The key has 201 characters (expected: at most 200).");
     HttpResponse<String> without = get("/mesh/v1/services/stock/keys");
     assertThat(without.statusCode()).isEqualTo(404);
     assertThat(without.body()).contains("Service stock has no keys");
