@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.test.InstalledServers;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.InstalledServers;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

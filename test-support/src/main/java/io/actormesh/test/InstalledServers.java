@@ -1,4 +1,4 @@
-package io.actormesh.it;
+package io.actormesh.test;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The programs of servers that the tests run beside the nodes. */
-final class InstalledServers {
+public final class InstalledServers {
 
   private InstalledServers() {}
 
@@ -16,7 +16,7 @@ final class InstalledServers {
    *
    * @param folder in the cache of {@code ./test}
    */
-  static Optional<Path> program(String name, String folder) {
+  public static Optional<Path> program(String name, String folder) {
     String cache =
         Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
             .orElse(System.getProperty("user.home") + "/.cache");
