@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.node.Placement;
 import io.actormesh.state.Cart.Contents;
 import io.actormesh.state.Cart.Drop;
 import io.actormesh.state.Cart.Show;
@@ -34,7 +33,7 @@ class ManyWritersTest {
   @Test
   void oneWayMessagesToThousandsOfKeysAreAllStoredWhenTheDatabaseIsSlow() throws Exception {
     try (PostgresServer database = PostgresServer.start();
-        MeshCluster mesh = mesh(database)) {
+        MeshCluster mesh = CartMesh.start(1, database.settings())) {
       ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
       toAll(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
 
@@ -48,19 +47,6 @@ class ManyWritersTest {
       toAll(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
       assertThat(database.count("event_journal")).isEqualTo(CARTS);
     }
-  }
-
-  private static MeshCluster mesh(PostgresServer database) {
-    return MeshCluster.builder()
-        .nodes(1)
-        .config(database.settings() + "actormesh.services.cart.deadline = 20 s")
-        .each(
-            (node, place) ->
-                node.host(
-                    Cart.CONTRACT,
-                    Placement.keyed("cartId").storing(Cart.Event.class, Contents.class),
-                    Cart::create))
-        .start();
   }
 
   private static void toAll(Function<String, CompletionStage<?>> call) throws Exception {

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.node.Placement;
 import io.actormesh.state.Cart.AddItem;
 import io.actormesh.state.Cart.Contents;
 import io.actormesh.testkit.MeshCluster;
@@ -33,17 +32,7 @@ class PostgresTest {
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
     database = PostgresServer.start();
-    mesh =
-        MeshCluster.builder()
-            .nodes(2)
-            .config(database.settings() + "actormesh.services.cart.deadline = 20 s")
-            .each(
-                (node, place) ->
-                    node.host(
-                        Cart.CONTRACT,
-                        Placement.keyed("cartId").storing(Cart.Event.class, Contents.class),
-                        Cart::create))
-            .start();
+    mesh = CartMesh.start(2, database.settings());
   }
 
   @AfterAll
