@@ -123,23 +123,28 @@ debian_source() { # where this machine gets Debian's packages; nothing if it is 
   [ -z "$uri" ] || echo "$([ ! -e $keys ] || echo "[signed-by=$keys]") $uri"
 }
 
-# The recipes for proxies are tried with the real ones. They are taken out of Debian's packages, which are not
-# installed: that would start servers. Elsewhere than on Debian these tests are skipped.
-need_proxies() {
-  [ ! -x "$cache/proxies/usr/sbin/haproxy" ] || return 0
+# Takes a server out of Debian's packages, which are not installed: that would start it. Elsewhere than on Debian its
+# tests are skipped.
+unpack_server() { # <folder in the cache> <what it is called> <package …>
+  local folder=$cache/$1 name=$2 package
+  shift 2
+  [ ! -d "$folder" ] || return 0
   if ! is_debian; then
-    echo "Without nginx and haproxy from Debian's packages the tests that need them are skipped."
+    echo "Without $name from Debian's packages some tests are skipped."
     return 0
   fi
-  mkdir -p "$cache/proxies.new"
+  mkdir -p "$folder.new"
   [ "$(id -u)" -ne 0 ] || refresh_packages
-  echo "Fetching nginx and haproxy"
-  (cd "$cache/proxies.new" && quietly "$cache/apt.log" apt-get download \
-    nginx haproxy liblua5.3-0 libopentracing-c-wrapper0 libopentracing1) || exit 1
-  local package
-  for package in "$cache"/proxies.new/*.deb; do dpkg -x "$package" "$cache/proxies.new"; done
-  rm -rf "$cache/proxies"
-  mv "$cache/proxies.new" "$cache/proxies"
+  echo "Fetching $name"
+  (cd "$folder.new" && quietly "$cache/apt.log" apt-get download "$@") || exit 1
+  for package in "$folder".new/*.deb; do dpkg -x "$package" "$folder.new"; done
+  mv "$folder.new" "$folder"
+}
+
+# The recipes for proxies, before the ingress and before the database, are tried with the real ones.
+need_proxies() {
+  unpack_server proxies "nginx and haproxy" nginx haproxy liblua5.3-0 libopentracing-c-wrapper0 libopentracing1
+  unpack_server pgbouncer PgBouncer pgbouncer libc-ares2 libevent-2.1-7
 }
 
 # Nodes find each other through a real Kubernetes API, and Helm renders the chart. conda-forge has both for 64-bit

@@ -149,10 +149,7 @@ class ProxiesTest {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(Redirect.to(folder.resolve("out").toFile()));
-    // For those that were taken out of their packages.
-    builder
-        .environment()
-        .put("LD_LIBRARY_PATH", program.resolveSibling("../lib/x86_64-linux-gnu").toString());
+    InstalledServers.addLibraries(builder, program);
     proxy = builder.start();
     await()
         .atMost(SOON)

@@ -141,13 +141,22 @@ final class PostgresServer implements AutoCloseable {
     }
   }
 
+  int port() {
+    return port;
+  }
+
   String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
   }
 
   /** Settings of nodes that keep their state here. */
   String settings() {
-    return "actormesh.state { url = \"" + url() + "\", user = shop }\n";
+    return settings(url());
+  }
+
+  /** The same for nodes that reach it by another URL. */
+  static String settings(String url) {
+    return "actormesh.state { url = \"" + url + "\", user = shop }\n";
   }
 
   long count(String table) throws SQLException {

@@ -27,4 +27,11 @@ public final class InstalledServers {
         .filter(Files::isExecutable)
         .findFirst();
   }
+
+  /** Lets a program that was taken out of its package find the libraries that came with it. */
+  public static void addLibraries(ProcessBuilder builder, Path program) {
+    String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+    Path libraries = program.resolveSibling("../lib/" + machine + "-linux-gnu");
+    builder.environment().put("LD_LIBRARY_PATH", libraries.toString());
+  }
 }
