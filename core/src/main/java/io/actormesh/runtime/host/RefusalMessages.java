@@ -8,6 +8,7 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
+import java.util.Objects;
 
 /** Creates refusals with their messages and hints. */
 final class RefusalMessages {
@@ -147,7 +148,7 @@ final class RefusalMessages {
   static Refusal stateAway(String service, String key, Throwable cause) {
     return Refusal.of(
         RefusalReason.STATE_UNAVAILABLE,
-        "the state of " + service + " " + key + " cannot be had at present: " + describe(cause));
+        "the state of " + service + " " + key + " cannot be had at present: " + withRoot(cause));
   }
 
   /** A key's actor has failed while it had the call. */
@@ -155,7 +156,7 @@ final class RefusalMessages {
     return ofState(cause)
         ? Refusal.of(
             RefusalReason.STATE_FAILED,
-            "the state of " + key + " could not be read or stored: " + describe(cause))
+            "the state of " + key + " could not be read or stored: " + withRoot(cause))
         : failed(cause);
   }
 
@@ -192,6 +193,21 @@ final class RefusalMessages {
       cause = cause.getCause();
     }
     return false;
+  }
+
+  /**
+   * Adds what the store has said, which Pekko leaves out of the message of a failed write. Only its
+   * first line: the others may quote stored values.
+   */
+  private static String withRoot(Throwable failure) {
+    Throwable root = failure;
+    for (int depth = 0; depth < MOST_CAUSES; depth++) {
+      Throwable next = root.getCause();
+      root = next == null ? root : next;
+    }
+    String described = describe(failure);
+    String said = Objects.requireNonNullElse(root.getMessage(), "").lines().findFirst().orElse("");
+    return described.contains(said) ? described : described + ", due to: " + said;
   }
 
   /** The exception's class and message. */

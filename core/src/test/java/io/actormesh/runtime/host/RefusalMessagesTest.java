@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import java.sql.SQLException;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -21,5 +22,16 @@ class RefusalMessagesTest {
     assertThat(RefusalMessages.failed(new CompletionException(below)).nested()).isTrue();
     assertThat(RefusalMessages.failed(new IllegalStateException("own")).nested()).isFalse();
     assertThat(RefusalMessages.failed(circle).nested()).isFalse();
+  }
+
+  @Test
+  void aFailureOfTheStoreIsToldOnceAndWithoutTheLinesThatMayQuoteValues() {
+    Throwable full = new SQLException("disk full\n  Detail: row (secret)");
+    Throwable write = new IllegalStateException("not stored", new RuntimeException("batch", full));
+    Throwable read = new IllegalStateException("not read: away", new SQLException("away"));
+
+    assertThat(RefusalMessages.stateAway("cart", "7", write).detail())
+        .endsWith("not stored, due to: disk full");
+    assertThat(RefusalMessages.stateAway("cart", "7", read).detail()).endsWith(": not read: away");
   }
 }
