@@ -126,6 +126,10 @@ public abstract sealed class MeshFailure extends RuntimeException
       text.append(": ");
     }
     text.append(detail.message());
+    if (".?! ".indexOf(text.charAt(text.length() - 1)) < 0) {
+      // What serving nodes and services say is often no whole sentence.
+      text.append('.');
+    }
     if (!detail.attempts().isEmpty()) {
       text.append(" Tried");
       String separator = " ";
