@@ -1,7 +1,9 @@
 package io.actormesh.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -47,6 +49,21 @@ class CutOffCartsTest {
     await().atMost(LIMIT).until(() -> load.fewestSince(since) > 0);
   }
 
+  /** Keys begin on the first node and move a few at a time; a fault before that would hit none. */
+  private static void awaitSpread(MeshNode node) {
+    await()
+        .atMost(LIMIT)
+        .untilAsserted(
+            () ->
+                assertThat(node.services().lookup("cart"))
+                    .hasSize(5)
+                    .map(
+                        one ->
+                            HeldPartitions.parse(
+                                one.labels().getOrDefault(HeldPartitions.LABEL, "")))
+                    .allMatch(held -> held.isPresent() && held.get().held().cardinality() >= 10));
+  }
+
   @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -55,6 +72,7 @@ class CutOffCartsTest {
     List<MeshNode> nodes = List.copyOf(mesh.nodes());
     CartLoad load = new CartLoad(nodes.get(0).client(Cart.CONTRACT), "c", CARTS, 100);
     CartLoad cutOff = new CartLoad(nodes.get(4).client(Cart.CONTRACT), "cut-off-", CARTS, 20);
+    awaitSpread(nodes.get(0));
     served(load);
 
     mesh.network().partition(nodes.subList(0, 3), nodes.subList(3, 5));
@@ -63,6 +81,7 @@ class CutOffCartsTest {
     mesh.network().heal();
     mesh.start();
     mesh.start();
+    awaitSpread(nodes.get(0));
     served(load);
 
     mesh.kill(nodes.get(1));
