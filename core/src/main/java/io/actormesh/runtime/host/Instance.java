@@ -213,19 +213,22 @@ final class Instance<C> {
   /** A token was taken from the mailbox: the next call to run, started, if there is one. */
   @Nullable HostedCall<C> claim() {
     tokens.used();
+    if (!tokens.mayBegin()) {
+      handBack(RefusalMessages.withoutRight(service.name()));
+      return null;
+    }
     return claimNext();
   }
 
-  /** One more call for the same token, started, if there is one. */
+  /**
+   * One more call for the same token, started, if there is one. The actor of its key asks for the
+   * right to run it.
+   */
   @Nullable HostedCall<C> claimAnother() {
     return load.queue().calls() == 0 ? null : claimNext();
   }
 
   private @Nullable HostedCall<C> claimNext() {
-    if (!tokens.mayBegin()) {
-      handBack(RefusalMessages.withoutRight(service.name()));
-      return null;
-    }
     long now = nowNanos();
     if (!load.permits().tryAcquire(Work.ONE, now).admitted()) {
       return null;

@@ -171,7 +171,7 @@ final class KeyedActors<C> {
     if (early.hasToWait(partition)) {
       early.add(partition, new Early<>(key, delivery));
     } else {
-      admit(key, partition, delivery);
+      admit(key, partition, delivery, call.startedNanos());
     }
   }
 
@@ -181,22 +181,21 @@ final class KeyedActors<C> {
       if (call.ended()) {
         call.forget(Limiter.Outcome.DROPPED);
       } else {
-        admit(waited.key(), order.partition(), waited.delivery());
+        admit(waited.key(), order.partition(), waited.delivery(), instance.nowNanos());
       }
     }
     batch.send();
     return Behaviors.same();
   }
 
-  private void admit(String key, int partition, Delivery<C> delivery) {
+  private void admit(String key, int partition, Delivery<C> delivery, long now) {
     HostedCall<C> call = delivery.call();
     if (!place.holds(partition)) {
       refuse(call, RefusalMessages.elsewhere(instance.service(), key));
       return;
     }
     KeyActor<C> actor =
-        actors.computeIfAbsent(
-            key, made -> new KeyActor<>(made, partition, calls, instance.nowNanos()));
+        actors.computeIfAbsent(key, made -> new KeyActor<>(made, partition, calls, now));
     if (actor.full(settings.callsPerKey())) {
       refuse(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
       return;
@@ -204,15 +203,14 @@ final class KeyedActors<C> {
     if (call.oneWay()) {
       call.accept();
     }
-    deliver(actor, delivery);
+    deliver(actor, delivery, now);
   }
 
   private static void refuse(HostedCall<?> call, Refusal refusal) {
     call.fail(refusal, Limiter.Outcome.UNUSED);
   }
 
-  private void deliver(KeyActor<C> actor, Delivery<C> delivery) {
-    long now = instance.nowNanos();
+  private void deliver(KeyActor<C> actor, Delivery<C> delivery, long now) {
     Throwable failure = actor.failure;
     boolean tooSoon = actor.actor == null && failure != null && now - actor.notBeforeNanos < 0;
     if (tooSoon && failure != null && RefusalMessages.ofState(failure)) {
@@ -242,7 +240,7 @@ final class KeyedActors<C> {
   /** Gives a call that no actor has begun to the next one. */
   private void again(KeyActor<C> actor, Delivery<C> delivery) {
     if (place.holds(actor.partition)) {
-      deliver(actor, delivery);
+      deliver(actor, delivery, instance.nowNanos());
       batch.send();
     } else {
       refuse(delivery.call(), RefusalMessages.elsewhere(instance.service(), actor.key));
