@@ -40,6 +40,11 @@ final class DeadlineSweeper implements AutoCloseable {
     }
   }
 
+  /** Whether a sweep is to come. One more follows when that ends, except after {@link #close}. */
+  boolean armed() {
+    return armed.get() && !thread.isShutdown();
+  }
+
   /** Runs a task on the sweeper's thread after one tick. */
   void schedule(Runnable task) {
     var unused = thread.schedule(task, TICK_MILLIS, TimeUnit.MILLISECONDS);

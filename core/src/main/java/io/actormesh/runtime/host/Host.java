@@ -53,6 +53,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   private final HostEnvironment environment;
   private final Policies policies;
   private final DeadlineSweeper sweeper;
+  private final KeyExecutor keyExecutor;
   private final ServiceSpawner spawner;
   private final Map<String, ServedService<?>> services = new ConcurrentHashMap<>();
   private final List<Consumer<InstanceChange>> listeners = new CopyOnWriteArrayList<>();
@@ -105,6 +106,8 @@ public final class Host implements InboundHandler, AutoCloseable {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
     this.policies = policies;
     this.sweeper = new DeadlineSweeper(ticker, this::sweep);
+    // On a timer of its own, its checks would cost half of what it saves.
+    this.keyExecutor = new KeyExecutor(dispatchers.pool(), ticker, sweeper::armed);
     this.environment =
         new HostEnvironment(
             system,
@@ -119,7 +122,7 @@ public final class Host implements InboundHandler, AutoCloseable {
             new OverloadPropagation(),
             access,
             tracing);
-    this.spawner = new ServiceSpawner(environment);
+    this.spawner = new ServiceSpawner(environment, keyExecutor);
   }
 
   /** What the operations served here meet further on: for calls made by them. */
@@ -364,6 +367,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   }
 
   private boolean sweep(long now) {
+    keyExecutor.check();
     boolean any = false;
     for (ServedService<?> served : services.values()) {
       any |= served.sweep(now);
@@ -375,5 +379,6 @@ public final class Host implements InboundHandler, AutoCloseable {
   @Override
   public void close() {
     sweeper.close();
+    keyExecutor.check();
   }
 }

@@ -74,17 +74,21 @@ public final class HostDispatchers implements AutoCloseable {
     };
   }
 
-  /** The same for a service with an actor for each key. */
-  DispatcherSelector selectKeyed(String service, ExecutionModel model) {
+  /** The threads that services share. */
+  Executor pool() {
+    return pool;
+  }
+
+  /** As {@link #select}, for a service with an actor for each key. */
+  DispatcherSelector selectKeyed(String service, ExecutionModel model, KeyExecutor executor) {
     DispatcherSelector usual = select(service, model);
     if (model != ExecutionModel.DISPATCHER) {
       return usual;
     }
-    String id = POOL + "-keyed-" + number;
-    // Only the first one is registered.
+    String id = POOL + "-keyed-" + service + "-" + number + "-" + lanes.nextNumber();
     boolean unused =
         dispatchers.registerConfigurator(
-            id, ExecutorDispatcherConfigurator.of(dispatchers, POOL, id, new KeyExecutor(pool)));
+            id, ExecutorDispatcherConfigurator.of(dispatchers, POOL, id, executor));
     return DispatcherSelector.fromConfig(id);
   }
 

@@ -26,10 +26,12 @@ final class ServiceSpawner {
   private static final AtomicLong SPAWNED = new AtomicLong();
 
   private final HostEnvironment environment;
+  private final KeyExecutor keyExecutor;
   private final Map<ServedService<?>, ActorRef<Command>> parents = new ConcurrentHashMap<>();
 
-  ServiceSpawner(HostEnvironment environment) {
+  ServiceSpawner(HostEnvironment environment, KeyExecutor keyExecutor) {
     this.environment = environment;
+    this.keyExecutor = keyExecutor;
   }
 
   /**
@@ -42,7 +44,7 @@ final class ServiceSpawner {
     ExecutionModel execution = context.policy().execution();
     DispatcherSelector dispatcher =
         context.keyed()
-            ? environment.dispatchers().selectKeyed(context.name(), execution)
+            ? environment.dispatchers().selectKeyed(context.name(), execution, keyExecutor)
             : environment.dispatchers().select(context.name(), execution);
     // A number in the name: the parent of a withdrawn service may be gone a moment later only.
     String name = "actormesh-" + context.name() + "-" + SPAWNED.incrementAndGet();

@@ -65,13 +65,17 @@ final class HostFixture implements AutoCloseable {
   }
 
   HostFixture(Config config, List<EventLoop> loops) {
+    this(config, loops, Ticker.system());
+  }
+
+  HostFixture(Config config, List<EventLoop> loops, Ticker ticker) {
     kit = ActorTestKit.create(config);
-    dispatchers = new HostDispatchers(kit.system(), loops, Ticker.system(), Duration.ofMillis(50));
+    dispatchers = new HostDispatchers(kit.system(), loops, ticker, Duration.ofMillis(50));
     PayloadCodec text = new TextCodec();
     host =
         new Host(
             kit.system(),
-            Ticker.system(),
+            ticker,
             this::policy,
             dispatchers,
             (service, instance) -> counters,
