@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.link.DeferredWrites;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * take a task for each actor and wake a thread for it, which costs more than a short handler.
  *
  * <p>While actors wait here, a task waits in the pool, with one exception: a few of them wait for a
- * task that is running if actors have been quick lately and a {@link #check} is certain to come. An
- * actor that blocks then holds up others until that check.
+ * task that is running if actors have been quick lately and a {@link #check} is certain to come.
+ * Their replies are then written together. An actor that blocks holds up both until that check.
  */
 final class KeyExecutor extends BorrowedExecutor {
 
@@ -37,6 +38,7 @@ final class KeyExecutor extends BorrowedExecutor {
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger numberWaiting = new AtomicInteger();
   private final AtomicBoolean submitted = new AtomicBoolean();
+  private final DeferredWrites replies = new DeferredWrites(() -> !waiting.isEmpty() && mayWait());
 
   /** The running task for which actors may wait; null if there is none. */
   private final AtomicReference<@Nullable Run> awaited = new AtomicReference<>();
@@ -83,8 +85,9 @@ final class KeyExecutor extends BorrowedExecutor {
     }
   }
 
-  /** Submits a task for the actors that wait for one which is overdue. */
+  /** Writes deferred replies, and submits a task for actors that wait for an overdue one. */
   void check() {
+    replies.flush();
     Run run = awaited.get();
     if (run != null
         && ticker.nowNanos() - run.beganNanos > TASK_NANOS
@@ -123,9 +126,11 @@ final class KeyExecutor extends BorrowedExecutor {
       awaited.set(this);
       submitted.set(false);
       RUNNING.set(this);
+      replies.begin();
       try {
         runActors();
       } finally {
+        replies.end();
         RUNNING.set(null);
         awaited.compareAndSet(this, null);
         submitIfNeeded();

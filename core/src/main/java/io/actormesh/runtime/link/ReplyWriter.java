@@ -33,6 +33,7 @@ final class ReplyWriter {
   private final Queue<ServerCall> ended = PlatformDependent.newMpscQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Runnable write = this::writeScheduled;
+  private final Runnable scheduleOnce = this::scheduleOnce;
   private final long[] accepted = new long[MOST_ACCEPTED_IN_ONE];
   private int acceptedCount;
   private LoadReport acceptedLoad = LoadReport.NONE;
@@ -57,7 +58,13 @@ final class ReplyWriter {
   /** Takes the end of a call from any thread. */
   void add(ServerCall call) {
     ended.add(call);
-    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
+    if (!scheduled.get() && !DeferredWrites.defer(scheduleOnce)) {
+      scheduleOnce();
+    }
+  }
+
+  private void scheduleOnce() {
+    if (!ended.isEmpty() && scheduled.compareAndSet(false, true)) {
       schedule();
     }
   }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.link.DeferredWrites;
 import io.actormesh.test.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -47,6 +48,12 @@ class KeyExecutorTest {
     }
     runPool();
     return tasks.get(0);
+  }
+
+  private void reply() {
+    if (!DeferredWrites.defer(() -> ran.add("written later"))) {
+      ran.add("written at once");
+    }
   }
 
   private void blockUntilTheCheck() {
@@ -137,6 +144,42 @@ class KeyExecutorTest {
 
     assertThat(tasksAfter(lastCheck, 1)).isEqualTo(1);
     assertThat(tasksAfter(() -> {}, 1)).isEqualTo(1);
+  }
+
+  @Test
+  void theReplyOfAQuickActorIsWrittenWhenThoseBehindItHaveRun() {
+    actorsHaveTaken(2);
+    executor.execute(this::reply);
+    executor.execute(() -> ran.add("behind"));
+
+    runPool();
+
+    assertThat(ran).containsExactly("behind", "written later");
+  }
+
+  @Test
+  void theReplyOfAnActorThatIsAloneOrSlowIsWrittenAtOnce() {
+    actorsHaveTaken(2);
+    tasksAfter(this::reply, 0);
+    actorsHaveTaken(30);
+    tasksAfter(this::reply, 1);
+
+    assertThat(ran).containsExactly("written at once", "written at once");
+  }
+
+  @Test
+  void theCheckWritesRepliesThoughThePoolHasNoThreadLeft() {
+    actorsHaveTaken(2);
+    executor.execute(this::reply);
+    executor.execute(
+        () -> {
+          blockUntilTheCheck();
+          ran.add("still blocked");
+        });
+
+    runPool();
+
+    assertThat(ran).containsExactly("written later", "still blocked");
   }
 
   @Test
