@@ -13,7 +13,12 @@ public final class Comparison {
   private final List<Row> rows = new ArrayList<>();
 
   private record Row(
-      String contender, int outstanding, ClosedLoop.Result result, double cpuMicros) {}
+      String contender, int outstanding, ClosedLoop.Result result, double cpuMicros) {
+
+    double calls() {
+      return (double) result.latencyNanos().getTotalCount();
+    }
+  }
 
   /**
    * Nothing has been measured yet.
@@ -52,7 +57,7 @@ public final class Comparison {
   public void print(Contender beside) {
     System.out.printf(
         Locale.ROOT,
-        "%-24s %5s %10s %9s %9s %9s %8s %8s %8s%n",
+        "%-24s %5s %10s %9s %9s %9s %8s %8s %8s %8s%n",
         "contender",
         "N",
         "calls/s",
@@ -61,6 +66,7 @@ public final class Comparison {
         "CPU us",
         "beside",
         "by round",
+        "in all",
         "failed");
     for (int outstanding : rows.stream().mapToInt(Row::outstanding).distinct().toArray()) {
       rows.stream()
@@ -74,7 +80,7 @@ public final class Comparison {
     Row row = median(contender, outstanding);
     System.out.printf(
         Locale.ROOT,
-        "%-24s %5d %10.0f %9.0f %9.0f %9.2f %7.2fx %7.2fx %8d%n",
+        "%-24s %5d %10.0f %9.0f %9.0f %9.2f %7.2fx %7.2fx %7.2fx %8d%n",
         contender,
         outstanding,
         row.result().perSecond(),
@@ -83,6 +89,7 @@ public final class Comparison {
         row.cpuMicros(),
         row.cpuMicros() / median(beside, outstanding).cpuMicros(),
         byRound(of(contender, outstanding), of(beside, outstanding)),
+        inAll(of(contender, outstanding)) / inAll(of(beside, outstanding)),
         row.result().failures());
   }
 
@@ -94,6 +101,12 @@ public final class Comparison {
         .mapToDouble(round -> own.get(round).cpuMicros() / beside.get(round).cpuMicros())
         .sorted()
         .toArray()[own.size() / 2];
+  }
+
+  /** CPU per call over all rounds: a median leaves out the few that have a garbage collection. */
+  private static double inAll(List<Row> own) {
+    return own.stream().mapToDouble(row -> row.cpuMicros() * row.calls()).sum()
+        / own.stream().mapToDouble(Row::calls).sum();
   }
 
   private List<Row> of(String contender, int outstanding) {

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * Calls from one JVM to actors in another, by key: a stateless service of the mesh, a keyed one
  * with some numbers of keys, and raw Pekko sharding with ask.
  *
- * <p>Arguments: seconds of warm-up per contender (default 10), seconds per measurement (default 5),
- * rounds (default 3), and then options for the serving JVMs (default: those that the manual gives
+ * <p>Arguments: seconds of warm-up per contender (default 8), seconds per measurement (default 1),
+ * rounds (default 21), and then options for the serving JVMs (default: those that the manual gives
  * for many keys).
  */
 public final class KeyedBenchmark {
@@ -41,9 +41,9 @@ public final class KeyedBenchmark {
   private KeyedBenchmark() {}
 
   public static void main(String[] arguments) throws Exception {
-    double warmUp = argument(arguments, 0, 10);
-    double seconds = argument(arguments, 1, 5);
-    int rounds = (int) argument(arguments, 2, 3);
+    double warmUp = argument(arguments, 0, 8);
+    double seconds = argument(arguments, 1, 1);
+    int rounds = (int) argument(arguments, 2, 21);
     List<String> jvm = arguments.length > 3 ? Stream.of(arguments).skip(3).toList() : FOR_MANY_KEYS;
     System.out.println("serving JVMs: " + String.join(" ", jvm));
     int rawPort = freePort();
