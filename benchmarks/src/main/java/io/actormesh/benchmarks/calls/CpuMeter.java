@@ -3,9 +3,10 @@ package io.actormesh.benchmarks.calls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** CPU time of processes, without their JIT compiler threads, from Linux's {@code /proc}. */
@@ -15,38 +16,44 @@ public final class CpuMeter {
   private static final int UTIME = 11;
   private static final int STIME = 12;
 
+  /** The ticks last seen of each process's compiler threads, which end when they are idle. */
+  private static final Map<Long, Map<Path, Long>> COMPILERS = new ConcurrentHashMap<>();
+
   private CpuMeter() {}
 
-  /** Seconds of CPU that the processes have used so far. */
+  /** Seconds of CPU that the processes have used so far, also in threads that have ended. */
   public static double seconds(List<Long> pids) {
-    return pids.stream().mapToDouble(CpuMeter::ofProcess).sum();
+    return pids.stream().mapToLong(CpuMeter::ofProcess).sum() * SECONDS_PER_TICK;
   }
 
-  private static double ofProcess(long pid) {
-    try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
-      return tasks.mapToDouble(CpuMeter::ofTask).sum();
+  private static long ofProcess(long pid) {
+    Path process = Path.of("/proc/" + pid);
+    Map<Path, Long> compilers = COMPILERS.computeIfAbsent(pid, first -> new ConcurrentHashMap<>());
+    try (Stream<Path> tasks = Files.list(process.resolve("task"))) {
+      tasks.forEach(task -> noteIfCompiler(task, compilers));
+      return ticks(Files.readString(process.resolve("stat")))
+          - compilers.values().stream().mapToLong(Long::longValue).sum();
     } catch (IOException gone) {
       throw new UncheckedIOException(gone);
     }
   }
 
-  private static double ofTask(Path task) {
+  private static void noteIfCompiler(Path task, Map<Path, Long> compilers) {
     try {
       String stat = Files.readString(task.resolve("stat"));
-      String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-      if (name.startsWith("C1 Comp") || name.startsWith("C2 Comp")) {
-        return 0;
+      if (stat.contains("(C1 Comp") || stat.contains("(C2 Comp")) {
+        compilers.put(task, ticks(stat));
       }
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) * SECONDS_PER_TICK;
-    } catch (NoSuchFileException ended) {
-      return 0;
     } catch (IOException unreadable) {
       // The thread may end between opening the file and reading it: ESRCH, which has no type.
-      if (!Files.exists(task)) {
-        return 0;
+      if (Files.exists(task)) {
+        throw new UncheckedIOException(unreadable);
       }
-      throw new UncheckedIOException(unreadable);
     }
+  }
+
+  private static long ticks(String stat) {
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    return Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME]);
   }
 }

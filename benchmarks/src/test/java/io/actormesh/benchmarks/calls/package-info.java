@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.benchmarks.calls;
+
+import org.jspecify.annotations.NullMarked;
