@@ -379,6 +379,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   @Override
   public void close() {
     sweeper.close();
+    // Actors and replies may be waiting for a sweep that does not come any more.
     keyExecutor.check();
   }
 }

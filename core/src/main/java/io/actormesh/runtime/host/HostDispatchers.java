@@ -85,11 +85,7 @@ public final class HostDispatchers implements AutoCloseable {
     if (model != ExecutionModel.DISPATCHER) {
       return usual;
     }
-    String id = POOL + "-keyed-" + service + "-" + number + "-" + lanes.nextNumber();
-    boolean unused =
-        dispatchers.registerConfigurator(
-            id, ExecutorDispatcherConfigurator.of(dispatchers, POOL, id, executor));
-    return DispatcherSelector.fromConfig(id);
+    return DispatcherSelector.fromConfig(register(POOL, service, executor));
   }
 
   /** Where a service runs now. */
@@ -111,10 +107,15 @@ public final class HostDispatchers implements AutoCloseable {
     LoopExecutor executor = new LoopExecutor(service, lanes, pool);
     onLoops.put(service, executor);
     lanes.watch();
-    String id = LOOP + "-" + service + "-" + number + "-" + lanes.nextNumber();
+    return register(LOOP, service, executor);
+  }
+
+  /** Returns the id of a new dispatcher with the configuration at that path. */
+  private String register(String path, String service, BorrowedExecutor executor) {
+    String id = path + "-" + service + "-" + number + "-" + lanes.nextNumber();
     boolean unused =
         dispatchers.registerConfigurator(
-            id, ExecutorDispatcherConfigurator.of(dispatchers, LOOP, id, executor));
+            id, ExecutorDispatcherConfigurator.of(dispatchers, path, id, executor));
     return id;
   }
 
