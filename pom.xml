@@ -44,10 +44,10 @@
 
     <kryo.version>5.6.2</kryo.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <!-- as pekko-persistence-jdbc asks for -->
-    <hikari.version>4.0.3</hikari.version>
+    <lz4.version>1.14.1</lz4.version>
+    <hikari.version>7.1.0</hikari.version>
     <h2.version>2.4.240</h2.version>
-    <postgresql.version>42.7.8</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <micrometer.version>1.17.1</micrometer.version>
     <!-- as micrometer-registry-prometheus asks for -->
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
@@ -56,7 +56,7 @@
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>5.14.4</junit.version>
@@ -101,6 +101,11 @@
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
         <version>${kryo.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
@@ -449,6 +454,12 @@
                 <requireUpperBoundDeps/>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
+                <bannedDependencies>
+                  <excludes>
+                    <exclude>org.lz4:lz4-java</exclude>
+                  </excludes>
+                  <message>Exclude org.lz4:lz4-java, which is unmaintained. at.yawk.lz4:lz4-java has the same classes.</message>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>

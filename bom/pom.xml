@@ -29,9 +29,9 @@
     <pekko-http.version>1.3.0</pekko-http.version>
     <!-- one version for all of Pekko Management; older ones have a published vulnerability -->
     <pekko-management.version>1.1.1</pekko-management.version>
-    <!-- the newest release whose native epoll transport can be had too; they must not differ -->
-    <netty.version>4.2.18.Final</netty.version>
-    <jackson.version>2.20.1</jackson.version>
+    <!-- The native epoll transport must have the same version. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
   </properties>
 
   <dependencyManagement>
