@@ -23,8 +23,8 @@
   <properties>
     <!-- Pekko refuses to start when its core modules differ in version: one property for all of them. -->
     <scala.binary.version>2.13</scala.binary.version>
-    <!-- pekko-http was built against a newer patch release than Pekko: the newer one serves both -->
-    <scala.version>2.13.17</scala.version>
+    <!-- The highest patch release that Pekko, Pekko HTTP or jackson-module-scala was built against. -->
+    <scala.version>2.13.18</scala.version>
     <pekko.version>1.2.1</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
     <!-- one version for all of Pekko Management; older ones have a published vulnerability -->
