@@ -36,7 +36,7 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
   private final PooledStatements statements = new PooledStatements(db());
   private final InstantSource clock = InstantSource.system();
   private final JournalTable table;
-  private final WriteQueue<JournalRow> writes;
+  private final BatchQueue<JournalRow> writes;
   private final ReadAhead<JournalRow> ahead = new ReadAhead<>();
   private final int page;
 
@@ -54,7 +54,7 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
     table = new JournalTable(JournalSql.of(section.getConfig("tables")));
     page = section.getInt("replayBatchSize");
     writes =
-        new WriteQueue<>(
+        new BatchQueue<>(
             rows -> statements.run(connection -> table.insert(connection, rows)),
             section.getInt("parallelism"),
             section.getInt("batchSize"));

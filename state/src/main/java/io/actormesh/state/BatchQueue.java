@@ -16,7 +16,7 @@ import java.util.function.Function;
  * running go into the next one together. Each actor has one write at a time, so their number bounds
  * the queue. Thread-safe.
  */
-final class WriteQueue<R> {
+final class BatchQueue<R> {
 
   private record Write<R>(List<R> rows, CompletableFuture<Boolean> stored) {}
 
@@ -32,7 +32,7 @@ final class WriteQueue<R> {
    * @param statements how many may run at a time
    * @param mostRows in one statement, unless a single write has more
    */
-  WriteQueue(Function<List<R>, CompletionStage<?>> store, int statements, int mostRows) {
+  BatchQueue(Function<List<R>, CompletionStage<?>> store, int statements, int mostRows) {
     this.store = store;
     this.free = statements;
     this.mostRows = mostRows;

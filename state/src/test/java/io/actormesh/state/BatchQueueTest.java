@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class WriteQueueTest {
+class BatchQueueTest {
 
   private static final int MOST_ROWS = 4;
   private final SQLException taken = new SQLException("taken", "23505");
@@ -22,9 +22,9 @@ class WriteQueueTest {
   /** Of the first statement, behind which the others wait. */
   private final CompletableFuture<Boolean> first = new CompletableFuture<>();
 
-  private WriteQueue<String> behindFirst(Function<List<String>, CompletionStage<?>> others) {
-    WriteQueue<String> queue =
-        new WriteQueue<>(
+  private BatchQueue<String> behindFirst(Function<List<String>, CompletionStage<?>> others) {
+    BatchQueue<String> queue =
+        new BatchQueue<>(
             rows -> {
               statements.add(rows);
               return statements.size() == 1 ? first : others.apply(rows);
@@ -35,7 +35,7 @@ class WriteQueueTest {
     return queue;
   }
 
-  private static CompletableFuture<?> add(WriteQueue<String> queue, String... rows) {
+  private static CompletableFuture<?> add(BatchQueue<String> queue, String... rows) {
     return queue.add(List.of(rows)).toCompletableFuture();
   }
 
@@ -45,7 +45,7 @@ class WriteQueueTest {
 
   @Test
   void writesThatHaveWaitedShareStatementsAndNoneIsSplit() {
-    WriteQueue<String> queue = behindFirst(rows -> stored());
+    BatchQueue<String> queue = behindFirst(rows -> stored());
     List<CompletableFuture<?>> writes =
         List.of(
             add(queue, "a"),
@@ -68,8 +68,8 @@ class WriteQueueTest {
 
   @Test
   void noMoreStatementsRunAtATimeThanAreAllowed() {
-    WriteQueue<String> queue =
-        new WriteQueue<>(
+    BatchQueue<String> queue =
+        new BatchQueue<>(
             rows -> {
               statements.add(rows);
               return first;
@@ -84,7 +84,7 @@ class WriteQueueTest {
 
   @Test
   void aRowThatIsRefusedFailsItsOwnWriteAndNoOther() {
-    WriteQueue<String> queue =
+    BatchQueue<String> queue =
         behindFirst(
             rows -> rows.contains("stale") ? CompletableFuture.failedFuture(taken) : stored());
     CompletableFuture<?> before = add(queue, "a");
@@ -100,7 +100,7 @@ class WriteQueueTest {
 
   @Test
   void rowsThatMayHaveBeenStoredAreNotSentAgain() {
-    WriteQueue<String> queue = behindFirst(rows -> CompletableFuture.failedFuture(away));
+    BatchQueue<String> queue = behindFirst(rows -> CompletableFuture.failedFuture(away));
     List<CompletableFuture<?>> writes = List.of(add(queue, "a"), add(queue, "b"));
 
     first.complete(true);
@@ -111,7 +111,7 @@ class WriteQueueTest {
 
   @Test
   void aLongQueueIsEmptiedWhenEveryStatementFailsAtOnce() {
-    WriteQueue<String> queue = behindFirst(rows -> CompletableFuture.failedFuture(away));
+    BatchQueue<String> queue = behindFirst(rows -> CompletableFuture.failedFuture(away));
     List<CompletableFuture<?>> writes =
         IntStream.range(0, 100_000).<CompletableFuture<?>>mapToObj(at -> add(queue, "a")).toList();
 
