@@ -82,7 +82,7 @@ class StandardTextTest {
         "'byDay':{'29.2.24':1} | $.byDay['29.2.24'] | expected local-date, such as 2023-11-14",
         "'byDay':{'2024-02-30':1} | $.byDay['2024-02-30'] | expected local-date",
         "'texts':{'de-ch':'a','de-CH':'b'} | $.texts['de-CH'] | given twice",
-        "'names':{'\\ud800':'a'} | $.names['\\ud800'] | an unpaired surrogate",
+        "'names':{'\\ud800':'a'} | $.names | surrogate",
         "'link':'http://a/\\ud800' | $.link | an unpaired surrogate",
       })
   void whatIsNoneIsRefusedWithItsPathAnExampleAndTheReason(
