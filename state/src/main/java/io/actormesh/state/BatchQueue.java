@@ -12,99 +12,101 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Stores the rows of many actors with few statements: those that come while all statements are
- * running go into the next one together. Each actor has one write at a time, so their number bounds
- * the queue. Thread-safe.
+ * Combines the requests of many actors into few statements: the requests that arrive while all
+ * statements are running share the next one. Each actor has at most one request in flight, so the
+ * number of actors bounds the queue. Thread-safe.
  */
 final class BatchQueue<R> {
 
-  private record Write<R>(List<R> rows, CompletableFuture<Boolean> stored) {}
+  private record Request<R>(List<R> rows, CompletableFuture<Boolean> done) {}
 
-  private final Function<List<R>, CompletionStage<?>> store;
-  private final int mostRows;
-  private final Queue<Write<R>> waiting = new ArrayDeque<>();
-  private int free;
+  private final Function<List<R>, CompletionStage<?>> statement;
+  private final int maxRows;
+  private final Queue<Request<R>> waiting = new ArrayDeque<>();
+  private int permits;
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param store stores all of the rows or none; does not throw
-   * @param statements how many may run at a time
-   * @param mostRows in one statement, unless a single write has more
+   * @param statement processes all of the rows or none; must not throw
+   * @param maxStatements the maximum number of concurrent statements
+   * @param maxRows the maximum number of rows in a statement, unless a single request has more
    */
-  BatchQueue(Function<List<R>, CompletionStage<?>> store, int statements, int mostRows) {
-    this.store = store;
-    this.free = statements;
-    this.mostRows = mostRows;
+  BatchQueue(Function<List<R>, CompletionStage<?>> statement, int maxStatements, int maxRows) {
+    this.statement = statement;
+    this.permits = maxStatements;
+    this.maxRows = maxRows;
   }
 
-  /** Completes when all of the rows are stored. */
+  /** Returns a stage that completes when a statement has processed all of the rows. */
   CompletionStage<?> add(List<R> rows) {
-    Write<R> write = new Write<>(rows, new CompletableFuture<>());
+    Request<R> request = new Request<>(rows, new CompletableFuture<>());
     synchronized (waiting) {
-      waiting.add(write);
-      if (free == 0) {
-        return write.stored();
+      waiting.add(request);
+      if (permits == 0) {
+        return request.done();
       }
-      free--;
+      permits--;
     }
-    storeWaiting();
-    return write.stored();
+    runWaiting();
+    return request.done();
   }
 
-  /** A loop, as statements that fail at once would otherwise fill the stack. */
-  private void storeWaiting() {
-    for (List<Write<R>> batch = take(); !batch.isEmpty(); batch = take()) {
-      CompletableFuture<?> over = store(batch);
-      if (!over.isDone()) {
-        var unused = over.whenComplete((done, failure) -> storeWaiting());
+  /** Uses a loop, because statements that fail immediately would otherwise overflow the stack. */
+  private void runWaiting() {
+    for (List<Request<R>> batch = take(); !batch.isEmpty(); batch = take()) {
+      CompletableFuture<?> running = run(batch);
+      if (!running.isDone()) {
+        var unused = running.whenComplete((done, failure) -> runWaiting());
         return;
       }
     }
   }
 
-  /** Gives the right to run a statement back if none waits. */
-  private List<Write<R>> take() {
-    List<Write<R>> batch = new ArrayList<>();
+  /** Removes the next batch from the queue. Releases the permit if the queue is empty. */
+  private List<Request<R>> take() {
+    List<Request<R>> batch = new ArrayList<>();
     synchronized (waiting) {
       int rows = 0;
-      for (Write<R> next = waiting.peek(); next != null; next = waiting.peek()) {
+      for (Request<R> next = waiting.peek(); next != null; next = waiting.peek()) {
         rows += next.rows().size();
-        if (rows > mostRows && !batch.isEmpty()) {
+        if (rows > maxRows && !batch.isEmpty()) {
           break;
         }
         batch.add(waiting.remove());
       }
       if (batch.isEmpty()) {
-        free++;
+        permits++;
       }
     }
     return batch;
   }
 
-  private CompletableFuture<Void> store(List<Write<R>> batch) {
+  private CompletableFuture<Void> run(List<Request<R>> batch) {
     List<R> rows = new ArrayList<>();
-    batch.forEach(write -> rows.addAll(write.rows()));
-    return store
+    batch.forEach(request -> rows.addAll(request.rows()));
+    return statement
         .apply(rows)
         .toCompletableFuture()
-        .thenAccept(done -> batch.forEach(write -> write.stored().complete(true)))
+        .thenAccept(done -> batch.forEach(request -> request.done().complete(true)))
         .exceptionallyCompose(wrapped -> failed(batch, requireNonNull(wrapped.getCause())));
   }
 
-  /** A row that the database refuses must not fail the writes of other actors: it is looked for. */
-  private CompletableFuture<Void> failed(List<Write<R>> batch, Throwable failure) {
-    if (batch.size() > 1 && refusesRow(failure)) {
+  /** Bisects a batch with a rejected row, so that this row does not fail other actors' requests. */
+  private CompletableFuture<Void> failed(List<Request<R>> batch, Throwable failure) {
+    if (batch.size() > 1 && rejectsRow(failure)) {
       int half = batch.size() / 2;
-      return store(batch.subList(0, half))
-          .thenCompose(first -> store(batch.subList(half, batch.size())));
+      return run(batch.subList(0, half))
+          .thenCompose(first -> run(batch.subList(half, batch.size())));
     }
-    batch.forEach(write -> write.stored().completeExceptionally(failure));
+    batch.forEach(request -> request.done().completeExceptionally(failure));
     return CompletableFuture.completedFuture(null);
   }
 
-  /** By SQL's classes of errors, 22 for a value and 23 for a constraint; nothing was stored. */
-  private static boolean refusesRow(Throwable failure) {
+  /**
+   * SQLSTATE class 22 is a data exception and 23 a constraint violation; neither stores anything.
+   */
+  private static boolean rejectsRow(Throwable failure) {
     String state = failure instanceof SQLException sql ? sql.getSQLState() : null;
     return state != null && (state.startsWith("22") || state.startsWith("23"));
   }

@@ -1,5 +1,9 @@
 package io.actormesh.state;
 
+import static java.util.Objects.requireNonNullElse;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.PersistentRepr$;
@@ -38,6 +42,14 @@ record JournalRow(
           serializer.identifier(),
           Serializers.manifestFor(serializer, value),
           serialization.serialize(value).get());
+    }
+
+    /** Reads the serializer id, manifest and payload from three consecutive columns. */
+    static Value from(ResultSet row, int firstColumn) throws SQLException {
+      return new Value(
+          row.getInt(firstColumn),
+          requireNonNullElse(row.getString(firstColumn + 1), ""),
+          row.getBytes(firstColumn + 2));
     }
 
     Object read(Serialization serialization) {

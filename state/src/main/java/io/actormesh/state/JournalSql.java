@@ -1,8 +1,7 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 
 /**
  * The statements of a journal in PostgreSQL. Those that store take an array for each column, so
@@ -11,10 +10,10 @@ import java.util.regex.Pattern;
  * @param insert stores events
  * @param insertTagged stores events and their tags
  * @param select reads events of an actor in their order
- * @param highestAndSelect first reads the highest sequence number of an actor, deleted events
- *     included
+ * @param selectFirstPages reads the first events of several actors, each with the highest sequence
+ *     number of its actor, deleted events included
  */
-record JournalSql(String insert, String insertTagged, String select, String highestAndSelect) {
+record JournalSql(String insert, String insertTagged, String select, String selectFirstPages) {
 
   /**
    * The primary key refuses an actor that is behind only as long as the events that it has missed
@@ -58,43 +57,28 @@ record JournalSql(String insert, String insertTagged, String select, String high
         ORDER BY {sequenceNumber} LIMIT ?
       """;
 
-  private static final String HIGHEST =
-      "SELECT max({sequenceNumber}) FROM {event_journal} WHERE {persistenceId} = ?";
+  /** An actor without events in the range gets one row in which the event's columns are null. */
+  private static final String SELECT_FIRST_PAGES =
+      """
+      SELECT e.*, k.place, h.highest
+        FROM unnest([varchar], [bigint]) WITH ORDINALITY AS k(id, start, place)
+          CROSS JOIN LATERAL (SELECT max({sequenceNumber}) AS highest FROM {event_journal}
+            WHERE {persistenceId} = k.id) h
+          LEFT JOIN LATERAL (SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {adapterManifest},
+              {eventSerId}, {eventSerManifest}, {eventPayload},
+              {metaSerId}, {metaSerManifest}, {metaPayload}
+            FROM {event_journal}
+            WHERE {persistenceId} = k.id AND {sequenceNumber} >= k.start AND NOT {deleted}
+            ORDER BY {sequenceNumber} LIMIT (SELECT ?::bigint)) e ON true
+      """;
 
-  private static final Pattern NAME = Pattern.compile("\\{(\\w+)}");
-  private static final Pattern ARRAY = Pattern.compile("\\[(\\w+)]");
-
-  /** In a subquery: a planner that sees the lengths of the arrays plans each execution anew. */
-  private static final String ARRAY_PARAMETER = "(SELECT ?::$1[])";
-
-  /** With the names of tables and columns that the plugin's section {@code tables} has. */
+  /** Returns the statements with the names of the plugin's {@code tables} section. */
   static JournalSql of(Config tables) {
+    SqlTemplate template = new SqlTemplate(tables, List.of("event_journal", "event_tag"));
     return new JournalSql(
-        named(INSERT, tables),
-        named(INSERT_TAGGED, tables),
-        named(SELECT, tables),
-        named(HIGHEST + ";" + SELECT, tables));
-  }
-
-  private static String named(String statement, Config tables) {
-    return NAME.matcher(ARRAY.matcher(statement).replaceAll(ARRAY_PARAMETER))
-        .replaceAll(key -> Matcher.quoteReplacement(name(key.group(1), tables)));
-  }
-
-  private static String name(String key, Config tables) {
-    if (tables.hasPath(key)) {
-      String schema = tables.getString(key + ".schemaName").strip();
-      String table = quoted(tables.getString(key + ".tableName"));
-      return schema.isEmpty() ? table : quoted(schema) + "." + table;
-    }
-    return quoted(
-        tables
-            .getConfig("event_journal.columnNames")
-            .withFallback(tables.getConfig("event_tag.columnNames"))
-            .getString(key));
-  }
-
-  private static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
+        template.expand(INSERT),
+        template.expand(INSERT_TAGGED),
+        template.expand(SELECT),
+        template.expand(SELECT_FIRST_PAGES));
   }
 }

@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ final class JournalTable {
   private static final String NO_NUMBER = "23502";
 
   private static final String NUMBER_TAKEN = "23505";
+
+  /** A request for an actor's events, starting at a sequence number. */
+  record Recovery(String persistenceId, long from) {}
 
   private record Tag(JournalRow row, String name) {}
 
@@ -79,60 +83,59 @@ final class JournalTable {
       select.setLong(3, to);
       select.setLong(4, most);
       try (ResultSet found = select.executeQuery()) {
-        return rows(id, found);
+        List<JournalRow> rows = new ArrayList<>();
+        while (found.next()) {
+          rows.add(row(id, found));
+        }
+        return rows;
       }
     }
   }
 
-  private static List<JournalRow> rows(String id, ResultSet found) throws SQLException {
-    List<JournalRow> rows = new ArrayList<>();
-    while (found.next()) {
-      rows.add(
-          new JournalRow(
-              id,
-              found.getLong(1),
-              found.getString(2),
-              found.getLong(3),
-              requireNonNullElse(found.getString(4), ""),
-              value(found, 5),
-              found.getObject(8) == null ? null : value(found, 8),
-              List.of()));
-    }
-    return rows;
-  }
-
-  private static Value value(ResultSet found, int first) throws SQLException {
-    return new Value(
-        found.getInt(first),
-        requireNonNullElse(found.getString(first + 1), ""),
-        found.getBytes(first + 2));
+  private static JournalRow row(String id, ResultSet found) throws SQLException {
+    return new JournalRow(
+        id,
+        found.getLong(1),
+        found.getString(2),
+        found.getLong(3),
+        requireNonNullElse(found.getString(4), ""),
+        Value.from(found, 5),
+        found.getObject(8) == null ? null : Value.from(found, 8),
+        List.of());
   }
 
   /**
-   * The number of an actor's last event, 0 if it has stored none, and the first of its events from
-   * a number to that one. The driver sends both statements at once.
+   * Returns a page for each recovery: at most {@code maxRows} events, and the actor's highest
+   * sequence number, which is 0 if it has stored no event.
    */
-  Page<JournalRow> firstPage(Connection connection, String id, long from, long most)
+  List<Page<JournalRow>> firstPages(Connection connection, List<Recovery> recoveries, long maxRows)
       throws SQLException {
-    try (PreparedStatement both = connection.prepareStatement(sql.highestAndSelect())) {
-      both.setString(1, id);
-      both.setString(2, id);
-      both.setLong(3, from);
-      both.setLong(4, Long.MAX_VALUE);
-      both.setLong(5, most);
-      both.execute();
-      long highest;
-      try (ResultSet found = both.getResultSet()) {
-        highest = found.next() ? found.getLong(1) : 0;
-      }
-      both.getMoreResults();
-      try (ResultSet found = both.getResultSet()) {
-        List<JournalRow> rows = rows(id, found);
-        // Another writer may have stored some between the two statements.
-        rows.removeIf(row -> row.sequenceNumber() > highest);
-        return new Page<>(from, highest, rows);
+    int count = recoveries.size();
+    long[] highest = new long[count];
+    List<List<JournalRow>> rows = new ArrayList<>();
+    recoveries.forEach(recovery -> rows.add(new ArrayList<>()));
+    try (PreparedStatement select = connection.prepareStatement(sql.selectFirstPages())) {
+      Columns columns = new Columns(select);
+      columns.add("varchar", recoveries, Recovery::persistenceId, new String[count]);
+      columns.add("int8", recoveries, Recovery::from, new Long[count]);
+      select.setLong(3, maxRows);
+      try (ResultSet found = select.executeQuery()) {
+        while (found.next()) {
+          int index = found.getInt(11) - 1;
+          highest[index] = found.getLong(12);
+          if (found.getObject(1) != null) {
+            rows.get(index).add(row(recoveries.get(index).persistenceId(), found));
+          }
+        }
       }
     }
+    List<Page<JournalRow>> pages = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      // A join guarantees no order, and sorting in the database would copy all payloads.
+      rows.get(i).sort(Comparator.comparingLong(JournalRow::sequenceNumber));
+      pages.add(new Page<>(recoveries.get(i).from(), highest[i], rows.get(i)));
+    }
+    return pages;
   }
 
   /** Sets the parameters of a statement in their order, each to an array. */

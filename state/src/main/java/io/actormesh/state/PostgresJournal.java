@@ -3,9 +3,8 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
+import io.actormesh.state.JournalTable.Recovery;
 import io.actormesh.state.ReadAhead.Page;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +36,7 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
   private final InstantSource clock = InstantSource.system();
   private final JournalTable table;
   private final BatchQueue<JournalRow> writes;
+  private final BatchedLookup<Recovery, Page<JournalRow>> firstPages;
   private final ReadAhead<JournalRow> ahead = new ReadAhead<>();
   private final int page;
 
@@ -53,6 +53,9 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
     }
     table = new JournalTable(JournalSql.of(section.getConfig("tables")));
     page = section.getInt("replayBatchSize");
+    firstPages =
+        new BatchedLookup<>(
+            statements, (connection, recoveries) -> table.firstPages(connection, recoveries, page));
     writes =
         new BatchQueue<>(
             rows -> statements.run(connection -> table.insert(connection, rows)),
@@ -94,14 +97,13 @@ public final class PostgresJournal extends JdbcAsyncWriteJournal {
         writing
             .getOrDefault(id, CompletableFuture.completedFuture(true))
             .handle((done, failure) -> id)
-            .thenCompose(over -> statements.run(connection -> readAhead(connection, id, from))));
-  }
-
-  /** Pekko asks next for the events after the number that it has given. */
-  private long readAhead(Connection connection, String id, long after) throws SQLException {
-    Page<JournalRow> first = table.firstPage(connection, id, after + 1, page);
-    ahead.keep(id, first);
-    return first.highest();
+            .thenCompose(written -> firstPages.get(new Recovery(id, from + 1)))
+            .thenApply(
+                first -> {
+                  // Pekko's next request is for the events after the number that it has passed.
+                  ahead.keep(id, first);
+                  return first.highest();
+                }));
   }
 
   @Override

@@ -1,30 +1,60 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import java.util.Optional;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.jdbc.snapshot.JdbcSnapshotStore;
+import org.apache.pekko.persistence.jdbc.snapshot.dao.DefaultSnapshotDao;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.concurrent.Future;
+import scala.jdk.javaapi.OptionConverters;
 import scala.runtime.BoxedUnit;
+import slick.jdbc.PostgresProfile;
 
 /**
- * The JDBC plugin's snapshot store behind a {@link DatabaseBreaker}. Pekko's own breaker would take
- * a snapshot that cannot be read for a database that is away.
+ * The JDBC plugin's snapshot store behind a {@link DatabaseBreaker}. Pekko's own circuit breaker
+ * would treat a snapshot that cannot be deserialized as a database outage.
+ *
+ * <p>On PostgreSQL, actors that recover at the same time load their snapshots with one query.
  */
 public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
+  private final Serialization serialization = SerializationExtension.get(context().system());
+
+  /** Null for other databases, and if the application has configured another table layout. */
+  private final @Nullable BatchedLookup<String, Optional<SnapshotTable.Row>> latest;
 
   /** Called by Pekko with the plugin's section of the configuration. */
   public SnapshotPlugin(Config section) {
     super(section);
+    boolean batched =
+        slickDb().profile() instanceof PostgresProfile
+            && section.getString("dao").equals(DefaultSnapshotDao.class.getName());
+    latest =
+        batched
+            ? new BatchedLookup<>(
+                new PooledStatements(db()), new SnapshotTable(section.getConfig("tables"))::latest)
+            : null;
   }
 
   @Override
   public Future<Option<SelectedSnapshot>> loadAsync(String id, SnapshotSelectionCriteria criteria) {
-    return breaker.run(() -> super.loadAsync(id, criteria));
+    return breaker.run(() -> load(id, criteria));
+  }
+
+  private Future<Option<SelectedSnapshot>> load(String id, SnapshotSelectionCriteria criteria) {
+    if (latest == null || !criteria.equals(SnapshotSelectionCriteria.latest())) {
+      return super.loadAsync(id, criteria);
+    }
+    // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
+    return PooledStatements.asScala(latest.get(id))
+        .map(found -> OptionConverters.toScala(found.map(row -> row.read(serialization))), ec());
   }
 
   @Override

@@ -9,10 +9,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.state.JournalRow.Value;
+import io.actormesh.state.JournalTable.Recovery;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,11 +26,13 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The mesh's journal beside the plugin's, on the same tables of a real PostgreSQL. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class PostgresJournalTest {
 
   private static final int PAGE = 10;
@@ -124,6 +128,52 @@ class PostgresJournalTest {
       add(notes(own, "long-" + length), events);
 
       assertThat(add(notes(own, "long-" + length))).isEqualTo(List.of(events));
+    }
+  }
+
+  @Test
+  void actorsThatRecoverTogetherEachGetTheirOwnEvents() throws Exception {
+    List<List<Object>> histories = new ArrayList<>();
+    for (int actor = 0; actor < 60; actor++) {
+      String prefix = actor + ":";
+      histories.add(
+          IntStream.range(0, actor % (2 * PAGE)).<Object>mapToObj(i -> prefix + i).toList());
+      add(notes(own, "together-" + actor), histories.get(actor).toArray());
+    }
+
+    List<CompletableFuture<List<Object>>> recovered = new ArrayList<>();
+    for (int actor = 0; actor < histories.size(); actor++) {
+      recovered.add(new CompletableFuture<>());
+      notes(own, "together-" + actor).tell(new Notes.Add(List.of(), recovered.get(actor)));
+    }
+
+    for (int actor = 0; actor < histories.size(); actor++) {
+      assertThat(recovered.get(actor).get(60, SECONDS)).isEqualTo(histories.get(actor));
+    }
+  }
+
+  @Test
+  void oneQueryReturnsAPageForEachRecoveryInOrder() throws Exception {
+    add(notes(own, "pages-long"), 1, 2, 3, 4, 5);
+    add(notes(own, "pages-short"), 1, 2);
+    JournalTable table =
+        new JournalTable(
+            JournalSql.of(own.system().settings().config().getConfig("jdbc-journal.tables")));
+    List<Recovery> recoveries =
+        List.of(
+            new Recovery("pages-long", 2),
+            new Recovery("pages-unknown", 1),
+            new Recovery("pages-short", 3),
+            new Recovery("pages-long", 5));
+
+    try (Connection connection = DriverManager.getConnection(database.url(), "shop", "")) {
+      assertThat(table.firstPages(connection, recoveries, 3))
+          .map(
+              page ->
+                  page.highest()
+                      + " "
+                      + page.rows().stream().map(JournalRow::sequenceNumber).toList())
+          .containsExactly("5 [2, 3, 4]", "0 []", "2 []", "5 [5]");
     }
   }
 

@@ -1,0 +1,54 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Looks up the values of many keys with few queries. A lookup runs immediately if a connection is
+ * free for it. Otherwise it shares the next query with the others that are waiting. Thread-safe.
+ */
+final class BatchedLookup<K, V> {
+
+  /** A query for several keys. */
+  interface Query<K, V> {
+    /** Returns one value for each key, in the order of the keys. */
+    List<V> run(Connection connection, List<K> keys) throws SQLException;
+  }
+
+  /** Two, so that one key with a large value does not delay all others. */
+  private static final int MAX_CONCURRENT_QUERIES = 2;
+
+  /** Larger batches save little, and a batch of large values could exceed the statement timeout. */
+  private static final int MAX_KEYS_PER_QUERY = 16;
+
+  private record Lookup<K, V>(K key, CompletableFuture<V> value) {}
+
+  private final BatchQueue<Lookup<K, V>> queue;
+
+  BatchedLookup(PooledStatements statements, Query<K, V> query) {
+    queue =
+        new BatchQueue<>(
+            batch ->
+                statements
+                    .run(
+                        connection ->
+                            query.run(connection, batch.stream().map(Lookup::key).toList()))
+                    .thenAccept(values -> complete(batch, values)),
+            MAX_CONCURRENT_QUERIES,
+            MAX_KEYS_PER_QUERY);
+  }
+
+  private void complete(List<Lookup<K, V>> batch, List<V> values) {
+    for (int i = 0; i < batch.size(); i++) {
+      batch.get(i).value().complete(values.get(i));
+    }
+  }
+
+  /** Returns the value of a key, from a query that starts after this call. */
+  CompletableFuture<V> get(K key) {
+    Lookup<K, V> lookup = new Lookup<>(key, new CompletableFuture<>());
+    return queue.add(List.of(lookup)).thenCompose(done -> lookup.value()).toCompletableFuture();
+  }
+}

@@ -1,0 +1,78 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import io.actormesh.state.JournalRow.Value;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.serialization.Serialization;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+
+/** Reads the JDBC plugin's snapshot table in PostgreSQL. Its methods block. */
+final class SnapshotTable {
+
+  /** A snapshot in its serialized form. */
+  record Row(
+      String persistenceId,
+      long sequenceNumber,
+      long created,
+      Value state,
+      @Nullable Value metadata) {
+
+    /** Deserializes the snapshot, and throws what its serializer throws. */
+    SelectedSnapshot read(Serialization serialization) {
+      Option<Object> meta = Option.apply(metadata == null ? null : metadata.read(serialization));
+      return new SelectedSnapshot(
+          new SnapshotMetadata(persistenceId, sequenceNumber, created, meta),
+          state.read(serialization));
+    }
+  }
+
+  private static final String SELECT_LATEST =
+      """
+      SELECT s.*, k.place
+        FROM unnest([varchar]) WITH ORDINALITY AS k(id, place),
+          LATERAL (SELECT {sequenceNumber}, {created},
+              {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload},
+              {metaSerId}, {metaSerManifest}, {metaPayload}
+            FROM {snapshot} WHERE {persistenceId} = k.id
+            ORDER BY {sequenceNumber} DESC LIMIT 1) s
+      """;
+
+  private final String selectLatest;
+
+  /** Uses the table and column names of the plugin's {@code tables} section. */
+  SnapshotTable(Config tables) {
+    selectLatest = new SqlTemplate(tables, List.of("snapshot")).expand(SELECT_LATEST);
+  }
+
+  /** Returns the latest snapshot of each actor, in the order of the ids. */
+  List<Optional<Row>> latest(Connection connection, List<String> ids) throws SQLException {
+    List<Optional<Row>> rows = new ArrayList<>(Collections.nCopies(ids.size(), Optional.empty()));
+    try (PreparedStatement select = connection.prepareStatement(selectLatest)) {
+      select.setArray(1, connection.createArrayOf("varchar", ids.toArray(String[]::new)));
+      try (ResultSet found = select.executeQuery()) {
+        while (found.next()) {
+          int index = found.getInt(9) - 1;
+          Row row =
+              new Row(
+                  ids.get(index),
+                  found.getLong(1),
+                  found.getLong(2),
+                  Value.from(found, 3),
+                  found.getObject(6) == null ? null : Value.from(found, 6));
+          rows.set(index, Optional.of(row));
+        }
+      }
+    }
+    return rows;
+  }
+}
