@@ -28,6 +28,7 @@ final class KeyedService {
   private final CompletableFuture<Done> complete = new CompletableFuture<>();
   private volatile BitSet missing = new BitSet();
   private volatile @Nullable ActorRef region;
+  private volatile boolean registered;
   private volatile boolean leaving;
 
   KeyedService(String name, LocalPartitions local) {
@@ -40,8 +41,13 @@ final class KeyedService {
     return local;
   }
 
-  void begun(ActorRef shards) {
+  void regionStarted(ActorRef shards) {
     region = shards;
+  }
+
+  /** Allows {@link #startMissing} to request partitions. See {@link RegionRegistration}. */
+  void regionRegistered() {
+    registered = true;
   }
 
   /**
@@ -84,6 +90,9 @@ final class KeyedService {
     missing = now;
     if (now.isEmpty()) {
       complete.complete(Done.getInstance());
+    }
+    if (!registered) {
+      return;
     }
     asked.stream()
         .forEach(

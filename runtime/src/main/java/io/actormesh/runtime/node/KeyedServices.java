@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -122,7 +123,7 @@ final class KeyedServices {
     return services.containsKey(service);
   }
 
-  /** Makes this node one of those that keys of the service may be on. */
+  /** Makes this node a candidate for the partitions of a service. See {@link #whenPlaced}. */
   <C> CompletionStage<Done> offer(Hosting<C> hosting, HostedServiceAttributes attributes) {
     String name = hosting.contract().name();
     ServiceClients own = clients.of(name);
@@ -153,27 +154,47 @@ final class KeyedServices {
         .ifPresent(sender -> senders.add(sender::look));
     attributes.holds(name, local::labels);
     watch();
-    DispatcherSelector blocking = DispatcherSelector.blocking();
-    return CompletableFuture.runAsync(
-            () -> prepare(name, place), system.dispatchers().lookup(blocking))
+    Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    return CompletableFuture.runAsync(() -> prepare(name, place), blocking)
         .thenCompose(prepared -> warmUp())
         .thenCompose(
             warm -> host.hostKeyed(hosting.contract(), place, key -> hosting.create(own, key)))
-        .thenComposeAsync(
+        .thenApplyAsync(
             hosted -> {
               KeyedClash.check(name, place.partitions(), membership.registry().snapshot());
               health.begin(name);
-              service.begun(shards(name, service));
-              restartAfterCrashes(name);
-              service.startMissing(membership.registry().snapshot(), false);
-              // Calls would wait for it; a node that joins others in trouble does not.
-              return service
-                  .whenComplete()
-                  .toCompletableFuture()
-                  .copy()
-                  .completeOnTimeout(Done.getInstance(), PLACED.toMillis(), TimeUnit.MILLISECONDS);
+              startSharding(name, service);
+              return Done.getInstance();
             },
-            system.dispatchers().lookup(blocking));
+            blocking);
+  }
+
+  private void startSharding(String name, KeyedService service) {
+    ActorRef region = shards(name, service);
+    service.regionStarted(region);
+    restartAfterCrashes(name);
+    RegionRegistration.await(
+        region,
+        PLACED,
+        timer,
+        () -> {
+          service.regionRegistered();
+          service.startMissing(membership.registry().snapshot(), false);
+        });
+  }
+
+  /**
+   * Returns a stage that completes when every partition of every offered service is on some node.
+   * The wait is limited, so that a node can also join a cluster in which partitions are stuck.
+   */
+  CompletionStage<Done> whenPlaced() {
+    CompletableFuture<?>[] placed =
+        services.values().stream()
+            .map(service -> service.whenComplete().toCompletableFuture())
+            .toArray(CompletableFuture[]::new);
+    return CompletableFuture.allOf(placed)
+        .thenApply(all -> Done.getInstance())
+        .completeOnTimeout(Done.getInstance(), PLACED.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void prepare(String service, KeyedPlace place) {

@@ -96,7 +96,7 @@ final class NodeStart {
         .thenCompose(open -> step("join the mesh", this::join))
         // Before anything is served: by the mesh's rules, not by those of this node's files alone.
         .thenCompose(joined -> step("take over the mesh's policies", this::catchUp))
-        .thenCompose(caughtUp -> step("host its services", node.hosting().planned()::host))
+        .thenCompose(caughtUp -> step("host its services", node.hosting()::hostPlanned))
         // Once a node has started, the state of its services is what their checks say.
         .thenCompose(hosted -> step("check its services' health", node.health()::answered))
         .thenCompose(checked -> soon(step("open the HTTP port", this::openIngress)))

@@ -58,6 +58,11 @@ final class ServiceHosting {
     host.onInstances(this::publish);
   }
 
+  /** Hosts the configured services, and waits until the keyed ones can accept calls. */
+  CompletionStage<Done> hostPlanned() {
+    return planned.host().thenCompose(hosted -> keyed.whenPlaced());
+  }
+
   /** The services that the node was described with. */
   PlannedServices planned() {
     return planned;
