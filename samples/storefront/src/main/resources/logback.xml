@@ -10,6 +10,7 @@
   <!-- warns of each connection to a node that ends; the mesh says who left, and how -->
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
+  <logger name="com.zaxxer.hikari" level="WARN"/>
   <root level="INFO">
     <appender-ref ref="STDOUT"/>
   </root>

@@ -122,7 +122,7 @@ final class Tables {
           statement.execute(part);
         }
       }
-      LOG.info("Tables for state were made in {}: {}", settings, table);
+      LOG.info("Created the missing {} schema in {}", table, settings);
     } catch (SQLException failed) {
       // Another node may be making them at the same time.
       if (!exist(connection, table)) {

@@ -53,7 +53,7 @@ final class PendingConfirmations {
     Set<NodeId> confirmedBy = confirmedBy(pending);
     if (pending.revision() > logged) { // many changes may wait for one revision
       logged = pending.revision();
-      LOG.info(
+      LOG.debug(
           "Entry of {} confirmed at revision {} in {} ms by {} nodes",
           self,
           pending.revision(),

@@ -32,16 +32,13 @@ public final class SettingsCheck {
    *
    * @param settings the node's settings
    * @param deadlines of the operations that can be called, by {@code service/operation}
-   * @param commonPoolParallelism {@code ForkJoinPool.getCommonPoolParallelism()}
    */
-  public static List<Finding> check(
-      NodeSettings settings, Map<String, Duration> deadlines, int commonPoolParallelism) {
+  public static List<Finding> check(NodeSettings settings, Map<String, Duration> deadlines) {
     SettingsCheck check = new SettingsCheck(settings);
     check.timeoutsStandInOrder(deadlines);
     check.drainFitsTheGracePeriod();
     check.membersCanReachEachOther();
     check.connectionsExceedRequests();
-    check.futuresHaveThreads(commonPoolParallelism);
     check.tlsFilesAreReadable();
     check.adminTokensAreReadable();
     check.prodSaysWhatItRuns();
@@ -170,19 +167,6 @@ public final class SettingsCheck {
               + ingress.maxInFlight()
               + "), so connections are closed before any request is refused",
           "Set it well above max-in-flight");
-    }
-  }
-
-  private void futuresHaveThreads(int commonPoolParallelism) {
-    if (commonPoolParallelism < 2) {
-      warn(
-          "java.util.concurrent.ForkJoinPool.common.parallelism",
-          "is "
-              + commonPoolParallelism
-              + ", so the JDK starts a thread for each asynchronous step of a CompletableFuture"
-              + " without an executor; the mesh's own futures are not concerned",
-          "Pass an executor to thenApplyAsync and the like, or set"
-              + " -Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
     }
   }
 

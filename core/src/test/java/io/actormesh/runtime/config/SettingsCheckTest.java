@@ -26,7 +26,7 @@ class SettingsCheckTest {
 
   @Test
   void theDefaultsHaveNothingToComplainOf() {
-    assertThat(check("", 3)).isEmpty();
+    assertThat(check("")).isEmpty();
   }
 
   @ParameterizedTest
@@ -44,7 +44,7 @@ class SettingsCheckTest {
         "cluster.host = 10.0.0.2, discovery.seeds = [\"localhost:7355\"] | cluster.host",
       })
   void whatDoesNotFitTogetherIsAWarning(String text, String key) {
-    assertThat(check(text, 3))
+    assertThat(check(text))
         .singleElement()
         .satisfies(f -> assertThat(f.path()).isEqualTo("actormesh." + key))
         .satisfies(f -> assertThat(f.severity()).isEqualTo(Finding.Severity.WARNING));
@@ -52,26 +52,19 @@ class SettingsCheckTest {
 
   @Test
   void theWarningNamesTheOperationWithTheLongestDeadline() {
-    assertThat(check("ingress.request-timeout = 1 s, ingress.max-deadline = 2 s", 3))
+    assertThat(check("ingress.request-timeout = 1 s, ingress.max-deadline = 2 s"))
         .singleElement()
         .satisfies(f -> assertThat(f.problem()).contains("greeter/greet (15 s)"));
   }
 
   @Test
   void aNodeWithoutIngressNeedsNoHttpTimeouts() {
-    assertThat(check("ingress.port = \"\", ingress.request-timeout = 1 s", 3)).isEmpty();
-  }
-
-  @Test
-  void aCommonPoolOfOneIsAWarning() {
-    assertThat(check("", 1))
-        .singleElement()
-        .satisfies(f -> assertThat(f.path()).endsWith("common.parallelism"));
+    assertThat(check("ingress.port = \"\", ingress.request-timeout = 1 s")).isEmpty();
   }
 
   @Test
   void prodIsAskedForItsVersionAndTls() {
-    assertThat(check(PROD, 3))
+    assertThat(check(PROD))
         .extracting(Finding::path)
         .containsExactly(
             "actormesh.node.version", "actormesh.ingress.auth", "actormesh.cluster.tls.enabled");
@@ -93,7 +86,7 @@ class SettingsCheckTest {
   }
 
   private static List<Finding> doorWarnings(String text) {
-    return check(text, 3).stream()
+    return check(text).stream()
         .filter(finding -> finding.path().equals("actormesh.ingress.auth"))
         .toList();
   }
@@ -105,7 +98,7 @@ class SettingsCheckTest {
         "cluster.tls { enabled = on, key-file = \"%s\", certificate-file = \"%s\","
             + " authority-file = \"%s.not\" }";
 
-    assertThat(check(tls.replace("%s", there.toString()), 3))
+    assertThat(check(tls.replace("%s", there.toString())))
         .singleElement()
         .satisfies(f -> assertThat(f.path()).isEqualTo("actormesh.cluster.tls.authority-file"))
         .satisfies(f -> assertThat(f.severity()).isEqualTo(Finding.Severity.ERROR));
@@ -121,8 +114,8 @@ class SettingsCheckTest {
     assertThat(SettingsCheck.hosted(settings(""), Set.of())).isEmpty();
   }
 
-  private static List<Finding> check(String text, int parallelism) {
-    return SettingsCheck.check(settings(text), DEADLINES, parallelism);
+  private static List<Finding> check(String text) {
+    return SettingsCheck.check(settings(text), DEADLINES);
   }
 
   private static NodeSettings settings(String text) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.observe.LinkMetrics;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Passes on what links learn of their peers. Thread-safe. */
 final class LinkEvents implements LinkStateListener {
@@ -32,7 +33,10 @@ final class LinkEvents implements LinkStateListener {
 
   @Override
   public void onState(LinkPeer peer, LinkState before, LinkState now, String why) {
-    LOG.info("Link to {} is {} (was {}): {}", peer.name(), now, before, why);
+    // A first connection is routine, and a node makes one to every peer.
+    boolean routine = before == LinkState.CONNECTING && now == LinkState.UP;
+    LOG.atLevel(routine ? Level.DEBUG : Level.INFO)
+        .log("Link to {} is {} (was {}): {}", peer.name(), now, before, why);
     metrics.onState(peer, before, now, why);
     Receivers all = receivers;
     if (all != null) {

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.node;
 
-import static java.util.concurrent.ForkJoinPool.getCommonPoolParallelism;
-
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
@@ -86,9 +84,7 @@ record NodePlan(
     findings.addAll(SettingsCheck.discovery(settings, application));
     findings.addAll(SettingsCheck.hosted(settings, names(described)));
     findings.addAll(ServicePublication.check(settings, application, exposed));
-    findings.addAll(
-        SettingsCheck.check(
-            settings, deadlines(contracts.values(), policies), getCommonPoolParallelism()));
+    findings.addAll(SettingsCheck.check(settings, deadlines(contracts.values(), policies)));
     if (settings.ingress().port().isPresent()) {
       findings.addAll(Ingress.check(settings.ingress().security(), exposed));
     }
