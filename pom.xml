@@ -83,6 +83,7 @@
     <!-- Extra arguments of the test JVM; the profile of newer JDKs adds to them. -->
     <test.jvm.extra/>
     <test.excludedGroups>soak</test.excludedGroups>
+    <test.output.redirect>true</test.output.redirect>
     <test.forks>2</test.forks>
     <!-- no test runs the samples' and benchmarks' fat jars, and packing them takes half a minute -->
     <fat-jars.skip>false</fat-jars.skip>
@@ -555,9 +556,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- most tests wait for something: two classes at a time, each in a JVM of its own -->
+          <!-- Most tests spend their time waiting, so several classes run at once, each in its own JVM. -->
           <forkCount>${test.forks}</forkCount>
           <reuseForks>true</reuseForks>
+          <!-- Logs of nodes go to target/surefire-reports/*-output.txt. -->
+          <redirectTestOutputToFile>${test.output.redirect}</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${test.excludedGroups}</excludedGroups>
           <!-- these JVMs live for a minute or two: not long enough to earn back what C2 costs, nor a heap that grows.
@@ -648,6 +651,87 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- `mvn package -Dquick`: runnable jars in the shortest time, for ./demo and benchmarks/run. Binding
+         executions to no phase, unlike skipping them, also avoids downloading their plugins and the test libraries. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>de.thetaphi</groupId>
+            <artifactId>forbiddenapis</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>false</showWarnings>
+              <proc>none</proc>
+              <compilerArgs combine.self="override">
+                <arg>-parameters</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- ./test without options: leaves out the tests that need other programs, root, or many JVMs. -->
+    <profile>
+      <id>basic</id>
+      <properties>
+        <test.excludedGroups>soak,extended</test.excludedGroups>
+      </properties>
     </profile>
 
     <!-- long-running tests too: those tagged "soak" -->

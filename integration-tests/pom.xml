@@ -112,6 +112,26 @@
   </build>
 
   <profiles>
+    <!-- The tests of this profile use neither the client generators nor the 200 MB of browser drivers. -->
+    <profile>
+      <id>basic</id>
+      <properties>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>com.microsoft.playwright</groupId>
+              <artifactId>driver-bundle</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>soak</id>
       <build>

@@ -12,6 +12,11 @@
   <artifactId>actormesh-runtime</artifactId>
   <name>Actormesh runtime</name>
 
+  <properties>
+    <!-- Later modules wait for this one, so its tests have the machine to themselves. -->
+    <test.forks>4</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.actormesh</groupId>

@@ -57,6 +57,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- The quick profile turns annotation processing off for the other modules. -->
+          <proc combine.self="override"/>
           <annotationProcessorPaths combine.children="append">
             <!-- keeps Javadoc for openapi.json; what it stands on is not needed to compile -->
             <path>

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types what the pages say, and gets what they promise. */
+@Tag("extended")
 class StartAProjectTest {
   /** What a process ends with that SIGTERM has ended. */
   private static final int TERMINATED = 143;

@@ -9,6 +9,7 @@ import javax.lang.model.SourceVersion;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
@@ -17,6 +18,7 @@ import org.xml.sax.InputSource;
  * Without -Dpackage the package is made from groupId and artifactId, by an expression in the
  * descriptor.
  */
+@Tag("extended")
 class TemplatePackageTest {
   @ParameterizedTest
   @CsvSource({

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services outside of the mesh, found in a real Consul and by its DNS. */
+@Tag("extended")
 class ConsulExternalTest {
 
   private static final String SETTINGS =

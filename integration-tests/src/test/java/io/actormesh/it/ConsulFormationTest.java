@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that find each other in a real Consul, some of them with HTTPS at their admin ports. */
+@Tag("extended")
 class ConsulFormationTest {
 
   private static final int NODES = 5;

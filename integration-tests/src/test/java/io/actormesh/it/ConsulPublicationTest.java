@@ -17,10 +17,12 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exposed services as callers find them who know Consul, and nothing of the mesh. */
+@Tag("extended")
 class ConsulPublicationTest {
 
   private static final String SETTINGS =

@@ -22,10 +22,12 @@ import java.util.function.Consumer;
 import org.apache.pekko.discovery.Discovery;
 import org.apache.pekko.discovery.ServiceDiscovery;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Consul that speaks TLS and permits nothing without a token. */
+@Tag("extended")
 class ConsulSecurityTest {
 
   private static final String RULES =

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every figure and every word of the dashboard's pages is what the admin API says. */
+@Tag("extended")
 class DashboardFiguresTest {
 
   /** The rows of a table by their names, each with its cells by those of the columns. */

@@ -25,9 +25,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page {@code /docs} of a real node, in a real browser. */
+@Tag("extended")
 class DocsPageTest {
 
   private static final String HOSTILE = "</script><img src=x onerror='window.hacked=1'>";

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What whoever watches the process of a node learns from its end. */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
+@Tag("extended")
 class ExitCodeTest {
 
   private static final int COULD_NOT_START = 1;

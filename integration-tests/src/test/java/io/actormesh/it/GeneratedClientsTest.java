@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that the usual generators make of {@code /openapi.json} compile, and make calls. */
 @Timeout(value = 5, unit = MINUTES)
+@Tag("extended")
 class GeneratedClientsTest {
 
   /** Where the build puts the generators. */

@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The admin port of a node in production that other machines reach. */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
+@Tag("extended")
 class GuardedAdminPortTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

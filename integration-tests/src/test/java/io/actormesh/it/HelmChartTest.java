@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The chart, rendered by Helm, beside the manifests for Kustomize. */
+@Tag("extended")
 class HelmChartTest {
 
   private static final List<String> GREETER =

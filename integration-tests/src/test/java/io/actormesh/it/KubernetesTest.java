@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in JVMs of their own that find each other as pods of the Deployment we recommend. */
 @JvmMeshTest(ProbeNode.class)
+@Tag("extended")
 class KubernetesTest {
 
   private static final int NODES = 5;

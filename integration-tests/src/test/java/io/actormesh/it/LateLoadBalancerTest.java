@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * balancer that goes on sending connections to a node for 10 s after its SIGTERM.
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 3)
+@Tag("extended")
 class LateLoadBalancerTest {
 
   private static final Duration LATE = Duration.ofSeconds(10);

@@ -42,12 +42,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The manifests, read by the types of Kubernetes' API and compared with each other and the node.
  */
+@Tag("extended")
 class ManifestsTest {
 
   private static final Map<String, String> SELECTOR = Map.of("app", "greeter");

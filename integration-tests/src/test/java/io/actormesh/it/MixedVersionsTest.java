@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM with the old version of a protocol, and this one with the new version. */
 @JvmMeshTest(value = OldVersionNode.class, seeds = 1)
+@Tag("extended")
 class MixedVersionsTest {
 
   private static MeshNode upgraded;

@@ -40,6 +40,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
  * callers, and in streams.
  */
 @JvmMeshTest(value = Counter.Node.class, seeds = 1)
+@Tag("extended")
 class OverloadedMeshTest {
 
   private static final long IN_TIME = SECONDS.toNanos(1);

@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The network between three JVMs is cut, and the first seed is on the smaller side. */
 @JvmMeshTest(value = LedgerNode.class, seeds = 3)
+@Tag("extended")
 class PartitionTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

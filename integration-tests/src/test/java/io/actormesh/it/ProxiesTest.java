@@ -30,12 +30,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The recipes of {@code docs/how-to/run-behind-a-proxy.md}, with the real proxies and two nodes.
  */
+@Tag("extended")
 class ProxiesTest {
 
   private static final Path PAGE = Path.of("../docs/how-to/run-behind-a-proxy.md");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes with a network each, between which the kernel loses what is sent. Where root may not make
  * networks, {@link PartitionTest} and {@link RandomFaultsTest} have to do.
  */
+@Tag("extended")
 class RealNetworkTest {
 
   private static final int FAULTS = Integer.getInteger("faults", 8);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the authority that signs these are replaced. None is restarted.
  */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
+@Tag("extended")
 class RenewedCertificatesTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(1);

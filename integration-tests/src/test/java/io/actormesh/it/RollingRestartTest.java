@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  * while HTTP clients use it, some all the time and some once in a while over connections that rest.
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
+@Tag("extended")
 class RollingRestartTest {
 
   private static final int NODES = 4;

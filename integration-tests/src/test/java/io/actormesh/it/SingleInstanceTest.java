@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * that calls it.
  */
 @JvmMeshTest(LedgerNode.class)
+@Tag("extended")
 class SingleInstanceTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A node on which the application keeps every thread busy that it can get hold of. */
 @JvmMeshTest(ThreadBlockingService.class)
+@Tag("extended")
 class StarvedNodeTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Two of five nodes crash, one after the other: four JVMs, and the test's own that calls them. */
 @JvmMeshTest(LedgerNode.class)
+@Tag("extended")
 class SuccessiveCrashesTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -15,10 +15,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An ingress, a service and the service that this one calls, in a JVM each, and a collector. */
 @JvmMeshTest(ProbeNode.class)
+@Tag("extended")
 class TracedMeshTest {
 
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

@@ -24,10 +24,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** JVMs that do not do equally well, under the balancer that nobody has chosen. */
 @JvmMeshTest(Backend.class)
+@Tag("extended")
 class UnevenBackendsTest {
 
   private static final int CALLERS = 12;

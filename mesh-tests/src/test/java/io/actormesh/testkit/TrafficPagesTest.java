@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * pages are labels here, as the nodes of a test are all of one version.
  */
 @MeshTest(nodes = 3)
+@Tag("extended")
 class TrafficPagesTest {
 
   private static final String VERSION = "release";

@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** PostgreSQL keeps the plan of a prepared statement until it analyzes the table again. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class GrowingTablesTest {
 
   /** The driver prepares a statement at its fifth run, and PostgreSQL keeps a plan after five. */

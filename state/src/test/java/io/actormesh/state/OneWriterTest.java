@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * every item that was confirmed is in its cart in the end, and once.
  */
 @JvmMeshTest(CartNode.class)
+@Tag("extended")
 class OneWriterTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

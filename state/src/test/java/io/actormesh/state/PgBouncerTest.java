@@ -26,12 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's recipe for PgBouncer, with the real one. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class PgBouncerTest {
 
   private static final Path PAGE = Path.of("../docs/how-to/keep-an-actor-for-each-key.md");

@@ -18,11 +18,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two nodes that keep carts in a real PostgreSQL. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class PostgresTest {
 
   private static PostgresServer database;

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link ReminderTable} with both databases that the project tests. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class ReminderTableTest {
 
   private static final String MEMORY = "jdbc:h2:mem:reminders;DB_CLOSE_DELAY=-1";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * benchmarks/run moves} shows the times that it prints.
  */
 @JvmMeshTest(CartNode.class)
+@Tag("extended")
 class ReplacedNodesTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PrometheusTest {
@@ -70,6 +71,7 @@ class PrometheusTest {
   }
 
   @Test
+  @Tag("extended")
   void promtoolFindsNothingToComplainAbout() throws Exception {
     assumeTrue(promtoolIsThere(), "promtool is not installed: the metrics are not linted");
     Process promtool =

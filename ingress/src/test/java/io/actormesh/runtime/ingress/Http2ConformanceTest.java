@@ -13,10 +13,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every rule that h2spec knows; the page lists those that are broken, and no other is. */
+@Tag("extended")
 class Http2ConformanceTest {
 
   private static final int CASES = 145;

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the how-to page are run against an ingress with the settings of the page. */
+@Tag("extended")
 class SecureTheIngressPageTest {
 
   private static final Path PAGE = Path.of("../docs/how-to/secure-the-ingress.md");
