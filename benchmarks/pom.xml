@@ -33,6 +33,15 @@
       <artifactId>actormesh-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-state</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
@@ -62,6 +71,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- The quick profile turns annotation processing off for the other modules. -->
+          <proc combine.self="override"/>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>

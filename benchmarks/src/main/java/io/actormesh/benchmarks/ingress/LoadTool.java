@@ -63,8 +63,8 @@ public enum LoadTool {
     this.command = command;
   }
 
-  /** How to get it, if it is not there. */
-  Optional<String> missing() {
+  /** Returns installation instructions if the tool is not installed. */
+  public Optional<String> missing() {
     boolean found =
         Pattern.compile(":")
             .splitAsStream(System.getenv("PATH"))
@@ -72,8 +72,9 @@ public enum LoadTool {
     return found ? Optional.empty() : Optional.of(program() + " is not on the PATH: " + hint);
   }
 
-  /** Sends requests for so long. */
-  public Load run(String url, int seconds) throws IOException, InterruptedException {
+  /** Sends requests for a number of seconds, with additional options of the tool. */
+  public Load run(String url, int seconds, String... options)
+      throws IOException, InterruptedException {
     Path log = Files.createTempFile("requests", ".log");
     try {
       List<String> line = new ArrayList<>(List.of(command.split(" ", -1)));
@@ -81,6 +82,7 @@ public enum LoadTool {
       if (this == H2LOAD) {
         line.add("--log-file=" + log);
       }
+      line.addAll(List.of(options));
       line.add(url);
       Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
