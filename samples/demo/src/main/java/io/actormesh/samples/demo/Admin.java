@@ -1,7 +1,6 @@
 package io.actormesh.samples.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,14 +18,18 @@ import java.util.stream.Stream;
 /** Reads and changes the mesh through the admin ports of its nodes. */
 final class Admin {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
-  private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int TRIES = 5;
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
 
-  /** Whether a node sees so many nodes, all reachable, and can call every service on each. */
+  /** Returns whether a node's readiness probe succeeds. */
+  boolean isReady(Node node) {
+    return fetch(HttpRequest.newBuilder(node.admin().resolve("/health/ready"))).isPresent();
+  }
+
+  /** Returns whether a node sees this many reachable nodes, with every service ready on each. */
   boolean sees(Node node, int nodes) {
     return get(node.admin().resolve("/mesh/v1/nodes?scope=local"))
             .filter(page -> allReachable(page.path("nodes"), nodes))
@@ -36,22 +39,14 @@ final class Admin {
             .isPresent();
   }
 
-  /** The codec of a service's calls, and in brackets where that is set. */
-  String codec(Node node, String service) {
-    return whole(node.admin().resolve("/mesh/v1/policies/" + service))
-        .map(page -> page.path("values").path("codec"))
-        .map(codec -> codec.path("value").asText() + " (" + codec.path("origin").asText() + ")")
-        .orElse("unknown");
-  }
-
-  /** The name of the node that has the actor of a key; empty if that is not known. */
+  /** Returns the name of the node that hosts a key's actor, or an empty string if it is unknown. */
   String holder(Node node, String service, String key) {
     return get(node.admin().resolve("/mesh/v1/services/" + service + "/keys?key=" + key))
         .map(page -> page.path("key").path("endpoint").asText().replaceFirst("/.*", ""))
         .orElse("");
   }
 
-  /** The number of streams of a service that each node serves. */
+  /** Returns the number of open streams of a service on each node. */
   Map<String, Long> openStreams(Node node, String service) {
     Map<String, Long> open = new HashMap<>();
     get(node.admin().resolve("/mesh/v1/services/" + service))
@@ -67,7 +62,7 @@ final class Admin {
     return open;
   }
 
-  /** The number of calls to a service that each node has been sent so far, by all callers. */
+  /** Returns the number of calls to a service that each node has received from all callers. */
   Map<String, Long> calls(Node node, String service) {
     Map<String, Long> calls = new HashMap<>();
     URI page = node.admin().resolve("/mesh/v1/services/" + service);
@@ -85,7 +80,7 @@ final class Admin {
     return calls;
   }
 
-  /** A page with the figures of all nodes: those of a busy one may be missing the first time. */
+  /** Returns a page with the metrics of all nodes, retrying while a busy node's are missing. */
   private Optional<JsonNode> whole(URI address) {
     return Stream.generate(() -> get(address))
         .limit(TRIES)
@@ -94,11 +89,11 @@ final class Admin {
         .findFirst();
   }
 
-  /** All statuses of an order that is over; empty if they cannot be read. */
+  /** Returns all statuses of a finished order, or an empty list if they cannot be read. */
   List<Status> statuses(URI address) {
     HttpRequest request =
         HttpRequest.newBuilder(address)
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .header("Accept", "application/x-ndjson")
             .build();
     try {
@@ -116,11 +111,11 @@ final class Admin {
     }
   }
 
-  /** The body of the answer to a change, whatever its status; empty if there is no answer. */
+  /** Returns the response body regardless of the status, or an empty string if none arrives. */
   String send(Node node, String method, String path, String body) {
     HttpRequest request =
         HttpRequest.newBuilder(node.admin().resolve(path))
-            .timeout(CHANGE_PATIENCE)
+            .timeout(TIMEOUT)
             .header("X-Author", "demo")
             .method(method, BodyPublishers.ofString(body))
             .build();
@@ -135,8 +130,8 @@ final class Admin {
   }
 
   /**
-   * What the warehouse on a node has moved. Calls to the inventory go to any warehouse; the header
-   * makes the shop's rule route this one by its label.
+   * Returns the ledger of the warehouse on a node. Calls to the inventory go to any warehouse; the
+   * header makes the shop's rule route this one by its label.
    */
   Optional<Ledger> ledger(Node node) {
     return get(HttpRequest.newBuilder(node.http().resolve("/ledger"))
@@ -144,19 +139,22 @@ final class Admin {
         .map(Ledger::of);
   }
 
-  /** The JSON at this address, if it answers with 200. */
+  /** Returns the JSON at this address if the status is 200. */
   Optional<JsonNode> get(URI address) {
     return get(HttpRequest.newBuilder(address));
   }
 
-  private Optional<JsonNode> get(HttpRequest.Builder builder) {
+  private Optional<JsonNode> get(HttpRequest.Builder request) {
+    return fetch(request).map(Status::json);
+  }
+
+  /** Returns the body of the response if its status is 200. */
+  private Optional<String> fetch(HttpRequest.Builder request) {
     try {
-      HttpRequest request = builder.timeout(PATIENCE).build();
-      HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
-      return response.statusCode() == 200
-          ? Optional.of(JSON.readTree(response.body()))
-          : Optional.empty();
-    } catch (IOException notThere) {
+      HttpResponse<String> response =
+          http.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
+      return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
+    } catch (IOException unavailable) {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

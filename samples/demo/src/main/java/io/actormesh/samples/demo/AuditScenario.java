@@ -1,28 +1,21 @@
 package io.actormesh.samples.demo;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** While customers pause, every order is compared with what the warehouses have recorded. */
+/**
+ * Compares every order with the ledgers of the warehouses while the customers pause. When the same
+ * instance runs again, it checks the orders since its previous run.
+ */
 final class AuditScenario implements Scenario {
 
-  /** Goods of refused orders are put back after the customer has been answered. */
-  private static final Duration TO_SETTLE = Duration.ofSeconds(15);
+  private static final int MAX_SHOWN = 5;
 
-  private static final int SHOWN = 5;
-
-  private final Ledgers ledgers;
-  private final long[] sinceNanos;
-
-  /** The next audit shares the arguments, so that it goes on where this one ends. */
-  AuditScenario(Ledgers ledgers, long[] sinceNanos) {
-    this.ledgers = ledgers;
-    this.sinceNanos = sinceNanos;
-  }
+  private final Ledgers ledgers = new Ledgers();
+  private int position;
+  private List<String> mismatches = List.of();
 
   @Override
   public String title() {
@@ -31,71 +24,62 @@ final class AuditScenario implements Scenario {
 
   @Override
   public String description() {
-    return "What customers were told is compared with the ledgers of the warehouses.";
+    return "The responses are compared with the warehouses' ledgers.";
   }
 
   @Override
   public Result run(DemoMesh mesh) {
-    List<Result> results = new ArrayList<>();
-    mesh.traffic().whilePaused(() -> results.add(compare(mesh)));
-    return results.get(0);
-  }
-
-  private Result compare(DemoMesh mesh) {
     List<Outcome> orders =
-        mesh.outcomes().since(sinceNanos[0]).stream()
-            .filter(outcome -> outcome.order() != null)
-            .toList();
-    mesh.await(TO_SETTLE, () -> wrong(mesh, orders).isEmpty());
-    List<String> wrong = wrong(mesh, orders);
+        mesh.outcomes().from(position).filter(outcome -> outcome.order() != null).outcomes();
+    position = mesh.outcomes().position();
+    // The goods of a rejected order are put back after the customer has the response.
+    mesh.await(
+        () -> {
+          mismatches = findMismatches(mesh, orders);
+          return mismatches.isEmpty();
+        });
     Audit audit = audit(orders);
-    sinceNanos[0] = System.nanoTime();
     ledgers.close();
-    List<String> shown = wrong.stream().limit(SHOWN).collect(Collectors.toList());
-    if (wrong.size() > SHOWN) {
-      shown.add("… and " + (wrong.size() - SHOWN) + " more.");
-    }
-    return result(audit, shown);
+    return mismatches.isEmpty() ? passed(audit) : failed();
   }
 
-  private static Result result(Audit audit, List<String> wrong) {
-    String summary =
-        wrong.isEmpty()
-            ? Text.count(audit.orders(), "order agrees", "orders agree")
-                + " with the ledgers, none was carried out twice"
-            : "";
-    List<String> details = new ArrayList<>();
-    if (!summary.isEmpty()) {
-      details.add(summary + ".");
-    }
+  private static Result passed(Audit audit) {
+    String summary = Text.count(audit.orders(), "order", "orders") + ", none lost or duplicated";
+    List<String> details = new ArrayList<>(List.of("Checked " + summary + "."));
     if (audit.unknown() > 0) {
       details.add(
-          "The outcome of "
-              + Text.count(audit.unknown(), "order", "orders")
-              + " was lost with a connection; "
+          Text.count(audit.unknown(), "order", "orders")
+              + " failed with an unknown outcome, of which the ledgers contain "
               + audit.unknownDone()
-              + " of them had been carried out.");
+              + ".");
     }
-    return new Result(summary, details, wrong);
+    return new Result(summary, details, List.of());
   }
 
-  private List<String> wrong(DemoMesh mesh, List<Outcome> orders) {
+  private Result failed() {
+    List<String> shown = mismatches.stream().limit(MAX_SHOWN).collect(Collectors.toList());
+    if (mismatches.size() > MAX_SHOWN) {
+      shown.add("There are " + (mismatches.size() - MAX_SHOWN) + " more mismatches.");
+    }
+    return new Result("", List.of(), shown);
+  }
+
+  private List<String> findMismatches(DemoMesh mesh, List<Outcome> orders) {
     ledgers.read(mesh);
     Audit audit = audit(orders);
-    List<String> wrong = new ArrayList<>(audit.wrong());
-    Optional<Integer> taken = ledgers.unitsTaken(closed(orders), mesh.nodes());
-    taken
+    List<String> found = new ArrayList<>(audit.wrong());
+    ledgers
+        .unitsTaken(closed(orders), mesh.nodes())
         .filter(
             units -> units < audit.unitsSold() || units > audit.unitsSold() + audit.unitsUnseen())
         .ifPresent(
             units ->
-                wrong.add(
-                    units + " units were taken from shelves, " + audit.unitsSold() + " sold."));
+                found.add(units + " units left the shelves, " + audit.unitsSold() + " were sold."));
     int missing = mesh.alive().size() - ledgers.open().size();
     if (missing > 0) {
-      wrong.add(Text.count(missing, "warehouse", "warehouses") + " did not show the ledger.");
+      found.add(Text.count(missing, "ledger", "ledgers") + " could not be read.");
     }
-    return wrong;
+    return found;
   }
 
   private Audit audit(List<Outcome> orders) {

@@ -16,7 +16,6 @@ final class Crawler implements AutoCloseable {
   static final String NAME = "crawler";
 
   private static final Duration INTERVAL = Duration.ofMillis(40);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -42,7 +41,7 @@ final class Crawler implements AutoCloseable {
   private void read(Node node) {
     HttpRequest request =
         HttpRequest.newBuilder(node.http().resolve("/catalog"))
-            .timeout(PATIENCE)
+            .timeout(ShopRequest.TIMEOUT)
             .header("User-Agent", NAME)
             .build();
     try {

@@ -1,89 +1,94 @@
 package io.actormesh.samples.demo;
 
+import io.actormesh.samples.demo.HttpConnection.Response;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
- * Sends one request at a time over a keep-alive connection. Goes on to another node when one
- * refuses the connection, for then nothing was sent, and when one answers with {@code Connection:
- * close}. Never repeats a request that may have been sent.
+ * A client that sends one request at a time over keep-alive connections. It switches to another
+ * node when a connection attempt fails or a response has {@code Connection: close}. It never
+ * retries a request that may have been sent. Not thread-safe.
  */
-final class Customer {
+final class Customer implements AutoCloseable {
 
-  private static final Duration REFUSED = Duration.ofSeconds(1);
-  private static final Duration CLOSING = Duration.ofSeconds(3);
+  private static final Duration AVOID_AFTER_REFUSAL = Duration.ofSeconds(1);
+  private static final Duration AVOID_AFTER_CLOSE = Duration.ofSeconds(3);
 
   private final int number;
-  private final HttpClient http;
   private final IngressOrder ingresses;
   private final Outcomes outcomes;
+  private final Map<Node, HttpConnection> connections = new HashMap<>();
 
-  Customer(int number, HttpClient http, IngressOrder ingresses, Outcomes outcomes) {
+  Customer(int number, List<Node> nodes, Outcomes outcomes) {
     this.number = number;
-    this.http = http;
-    this.ingresses = ingresses;
+    this.ingresses = new IngressOrder(nodes, number, System.nanoTime());
     this.outcomes = outcomes;
   }
 
-  void run(ShopRequest request) throws InterruptedException {
+  /** Sends a request and records its outcome. */
+  void run(ShopRequest request) {
     long start = System.nanoTime();
     List<Node> order = ingresses.at(start);
     for (Node node : order) {
-      Optional<Verdict> verdict = tryAt(node, request);
-      if (verdict.isPresent()) {
-        outcomes.add(outcome(request, node, start, verdict.get()));
-        return;
+      HttpConnection connection;
+      try {
+        connection = connectionTo(node);
+      } catch (IOException notConnected) {
+        ingresses.avoid(node, AVOID_AFTER_REFUSAL, System.nanoTime());
+        continue;
       }
+      record(request, node, start, send(request, node, connection));
+      return;
     }
-    Verdict nowhere = new Verdict(Outcome.Ending.LOST, "no node accepts connections", "no", "");
-    outcomes.add(outcome(request, order.get(0), start, nowhere));
+    Verdict unreachable = new Verdict(Outcome.Ending.LOST, "no node reachable", "no", "");
+    record(request, order.get(0), start, unreachable);
   }
 
-  /** What came of it; nothing if the node refused the connection. */
-  private Optional<Verdict> tryAt(Node node, ShopRequest request) throws InterruptedException {
+  private HttpConnection connectionTo(Node node) throws IOException {
+    HttpConnection existing = connections.get(node);
+    if (existing != null) {
+      if (existing.isUsable()) {
+        return existing;
+      }
+      existing.close();
+    }
+    HttpConnection opened = HttpConnection.open(node.http(), ShopRequest.TIMEOUT);
+    connections.put(node, opened);
+    return opened;
+  }
+
+  private Verdict send(ShopRequest request, Node node, HttpConnection connection) {
     try {
-      HttpResponse<String> response = http.send(request.at(node.http()), BodyHandlers.ofString());
-      if (response
-          .headers()
-          .firstValue("Connection")
-          .filter("close"::equalsIgnoreCase)
-          .isPresent()) {
-        moveOn(node, CLOSING);
+      Response response = connection.send(request.encode(node.http()));
+      if (response.closing()) {
+        ingresses.avoid(node, AVOID_AFTER_CLOSE, System.nanoTime());
       }
-      return Optional.of(Verdict.of(response, request.order()));
-    } catch (ConnectException | HttpConnectTimeoutException refused) {
-      moveOn(node, REFUSED);
-      return Optional.empty();
+      return Verdict.of(response, request.order());
     } catch (IOException failure) {
-      return Optional.of(Verdict.of(failure));
+      return Verdict.of(failure);
     }
   }
 
-  private void moveOn(Node node, Duration time) {
-    ingresses.avoid(node, time, System.nanoTime());
-    outcomes.movedOn();
+  private void record(ShopRequest request, Node node, long start, Verdict verdict) {
+    outcomes.add(
+        new Outcome(
+            number,
+            node.name(),
+            request.operation(),
+            request.order(),
+            start,
+            System.nanoTime(),
+            verdict.ending(),
+            verdict.code(),
+            verdict.started(),
+            verdict.detail()));
   }
 
-  private Outcome outcome(ShopRequest request, Node node, long start, Verdict verdict) {
-    ShopRequest.@Nullable Order order = request.order();
-    return new Outcome(
-        number,
-        node.name(),
-        request.operation(),
-        order,
-        start,
-        System.nanoTime(),
-        verdict.ending(),
-        verdict.code(),
-        verdict.started(),
-        verdict.detail());
+  @Override
+  public void close() {
+    connections.values().forEach(HttpConnection::close);
   }
 }

@@ -15,15 +15,13 @@ import java.time.Duration;
  */
 record CustomerGroup(String name, String tier, int customers, int perSecond) {
 
+  /** The service also rejects the requests that it could not serve within this deadline. */
   private static final Duration DEADLINE = Duration.ofSeconds(2);
 
-  /** Long, because a client that gives up closes its connection, and the next one has to dial. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  /** The request of one of them to the ingress of a node. */
+  /** Returns the request of one of these customers. */
   HttpRequest request(URI ingress, int number) {
     return HttpRequest.newBuilder(ingress.resolve("/wrapping/wrap"))
-        .timeout(PATIENCE)
+        .timeout(ShopRequest.TIMEOUT)
         .header("Mesh-Deadline", DEADLINE.toSeconds() + "s")
         .header("X-Customer", name + "-" + number % customers)
         .header("X-Tier", tier)

@@ -6,48 +6,64 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * The mesh that scenarios act on.
+ * The cluster that scenarios act on.
  *
- * @param nodes all nodes that the mesh may have
- * @param admin reads their admin API
- * @param outcomes what became of the customers' requests
+ * @param nodes all nodes, including those that have not been started
+ * @param admin the client of their admin API
+ * @param outcomes the outcomes of the customers' requests
  * @param traffic the customers
- * @param table the live output
+ * @param progress the demo's output
  */
 record DemoMesh(
-    List<Node> nodes, Admin admin, Outcomes outcomes, Traffic traffic, LiveTable table) {
+    List<Node> nodes, Admin admin, Outcomes outcomes, Traffic traffic, Progress progress) {
 
-  /** How long nodes may take to start and to see each other, on a machine that does other work. */
-  private static final Duration TO_JOIN = Duration.ofMinutes(2);
+  /**
+   * How long the demo waits for something that must happen eventually. It only keeps the demo from
+   * hanging, and is far longer than even a busy machine needs.
+   */
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** Starts a node: it joins one that runs, or forms the mesh if there is none. */
+  /** Starts a node. It joins a running node, or forms the cluster if there is none. */
   void start(Node node) {
     start(node, Map.of());
   }
 
-  /** The same with further environment variables. */
-  void start(Node node, Map<String, String> more) {
-    node.start(alive().stream().findFirst().orElse(node).seed(), more);
+  /** Starts a node with additional environment variables. */
+  void start(Node node, Map<String, String> variables) {
+    node.start(alive().stream().findFirst().orElse(node).seed(), variables);
   }
 
   /**
-   * Stops a node by SIGTERM, starts it again and waits until the mesh is whole.
+   * Sends SIGTERM to a node and waits until its process has exited.
    *
-   * @param more further environment variables of the new process
-   * @return what went wrong, if anything did
+   * @return the problem, if the node did not exit
    */
-  Optional<String> replace(Node node, Map<String, String> more) {
+  Optional<String> drain(Node node) {
     node.terminate();
-    if (!node.awaitEnd(TO_JOIN)) {
-      return Optional.of(
-          node.name() + " had not ended " + Text.seconds(TO_JOIN) + " after SIGTERM.");
-    }
-    start(node, more);
-    return awaitWhole();
+    return node.awaitExit(TIMEOUT)
+        ? Optional.empty()
+        : Optional.of(
+            node.name() + " was still running " + Text.seconds(TIMEOUT) + " after SIGTERM.");
+  }
+
+  /**
+   * Drains a node, starts it again and waits until it is ready.
+   *
+   * @param variables additional environment variables of the new process
+   * @return the problem, if any
+   */
+  Optional<String> replace(Node node, Map<String, String> variables) {
+    return drain(node)
+        .or(
+            () -> {
+              start(node, variables);
+              return awaitReady();
+            });
   }
 
   List<Node> alive() {
@@ -55,32 +71,32 @@ record DemoMesh(
   }
 
   /**
-   * Waits until every running node sees all the others and their services.
+   * Waits until every running node is ready and sees all other nodes and their services.
    *
-   * @return why that did not happen, if it did not
+   * @return the problem, if a node crashed or the timeout expired
    */
-  Optional<String> awaitWhole() {
-    boolean whole = await(TO_JOIN, () -> crashed().isPresent() || isWhole());
-    return crashed()
-        .map(node -> node.name() + " ended with " + node.exitReason())
-        .or(
-            () ->
-                whole
-                    ? Optional.empty()
-                    : Optional.of(
-                        "The nodes did not see each other within " + Text.seconds(TO_JOIN) + "."));
+  Optional<String> awaitReady() {
+    boolean ready = await(() -> crash().isPresent() || isReady());
+    return ready
+        ? crash()
+        : Optional.of("The nodes did not form a cluster within " + Text.seconds(TIMEOUT) + ".");
   }
 
-  private boolean isWhole() {
+  /** Checks readiness first, because the other requests would slow down a node that is starting. */
+  private boolean isReady() {
     List<Node> alive = alive();
-    return alive.stream().allMatch(node -> admin.sees(node, alive.size()));
+    return alive.stream().allMatch(admin::isReady)
+        && alive.stream().allMatch(node -> admin.sees(node, alive.size()));
   }
 
-  private Optional<Node> crashed() {
-    return nodes.stream().filter(Node::crashed).findFirst();
+  /** Returns a description of the first node that exited without being told to. */
+  Optional<String> crash() {
+    return nodes.stream()
+        .filter(Node::crashed)
+        .findFirst()
+        .map(node -> node.name() + " stopped unexpectedly with " + node.exitReason());
   }
 
-  /** Lets customers go on for a while. */
   void pause(Duration time) {
     try {
       TimeUnit.NANOSECONDS.sleep(time.toNanos());
@@ -89,20 +105,21 @@ record DemoMesh(
     }
   }
 
-  /** Whether a condition came true within the time. */
-  boolean await(Duration patience, BooleanSupplier condition) {
+  /** Repeats an attempt until it has a result, for at most {@link #TIMEOUT}. */
+  <T> Optional<T> awaitResult(Supplier<Optional<T>> attempt) {
     long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > patience.toNanos() || Thread.interrupted()) {
-        return false;
-      }
+    Optional<T> result = attempt.get();
+    while (result.isEmpty()
+        && System.nanoTime() - start < TIMEOUT.toNanos()
+        && !Thread.currentThread().isInterrupted()) {
       pause(POLL_INTERVAL);
+      result = attempt.get();
     }
-    return true;
+    return result;
   }
 
-  /** The requests that have ended since then. */
-  Window since(long nanos) {
-    return Window.of(outcomes.since(nanos));
+  /** Returns whether a condition became true within {@link #TIMEOUT}. */
+  boolean await(BooleanSupplier condition) {
+    return awaitResult(() -> Optional.of(true).filter(met -> condition.getAsBoolean())).isPresent();
   }
 }

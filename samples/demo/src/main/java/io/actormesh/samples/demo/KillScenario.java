@@ -5,12 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A node ends without a chance to say so, and is started again. */
+/** Kills a node, restarts it, and checks that the state it held has survived. */
 final class KillScenario implements Scenario {
 
-  private static final Duration DEAD = Duration.ofSeconds(2);
-  private static final Duration AFTERWARDS = Duration.ofSeconds(1);
-  private static final Duration FAILURES_END = Duration.ofSeconds(3);
+  private static final Duration DOWNTIME = Duration.ofSeconds(1);
 
   private final Node victim;
 
@@ -26,89 +24,62 @@ final class KillScenario implements Scenario {
   @Override
   public String description() {
     return victim.name()
-        + " is killed under load, and started again "
-        + Text.seconds(DEAD)
+        + " is killed under load and restarted "
+        + Text.seconds(DOWNTIME)
         + " later.";
   }
 
   @Override
   public Result run(DemoMesh mesh) {
-    KeptCarts carts = new KeptCarts();
-    carts.fill(mesh, victim);
+    mesh.traffic().resume();
+    Carts carts = new Carts(mesh, mesh.alive().get(0));
+    List<String> onVictim = carts.fillOn(victim);
+    if (onVictim.isEmpty()) {
+      return Result.aborted("No cart could be stored on " + victim.name() + ".");
+    }
     long killed = System.nanoTime();
     victim.kill();
-    carts.look(mesh);
-    mesh.pause(DEAD);
-    long restarted = System.nanoTime();
+    mesh.pause(DOWNTIME);
     mesh.start(victim);
-    Optional<String> problem = mesh.awaitWhole();
-    Duration back = Duration.ofNanos(System.nanoTime() - restarted);
-    mesh.pause(AFTERWARDS);
-    return judge(mesh.since(killed), killed, problem, back, carts);
-  }
-
-  private Result judge(
-      Window window, long killed, Optional<String> problem, Duration back, KeptCarts carts) {
-    List<String> broken = new ArrayList<>();
-    if (!carts.lost().isEmpty()) {
-      broken.add("Carts did not outlive the node: " + carts.lost());
+    List<String> damaged = carts.findDamaged(onVictim);
+    String recovered = Text.secondsSince(killed);
+    Optional<String> problem = mesh.awaitReady();
+    if (problem.isPresent()) {
+      return Result.aborted(problem.get());
     }
-    late(window, killed, broken);
-    lostElsewhere(window, broken);
-    problem.ifPresent(broken::add);
-    String summary = window.failed() + lastFailure(window, killed);
-    List<String> details = new ArrayList<>();
-    details.add(summary + ".");
-    if (!window.failures().isEmpty()) {
+    String rejoined = Text.secondsSince(killed);
+    Window window = mesh.traffic().pause();
+
+    List<String> details = new ArrayList<>(describeFailures(window, killed));
+    List<String> violations = new ArrayList<>(damaged);
+    String state = damaged.isEmpty() ? "no state lost" : "state lost";
+    if (damaged.isEmpty()) {
       details.add(
-          "Those were on their way through "
+          "The "
+              + Text.count(onVictim.size(), "cart", "carts")
+              + " on "
               + victim.name()
-              + ": "
-              + Text.byCode(window.failuresByCode())
-              + ".");
+              + " recovered from the database "
+              + recovered
+              + " after the kill.");
     }
-    details.add(
-        "No customer waited longer than "
-            + Text.seconds(window.longestGap(killed))
-            + " for the next answer.");
-    details.add(carts.summary(victim));
-    if (problem.isEmpty()) {
-      details.add("The node was back " + Text.seconds(back) + " after its restart.");
+    details.add(victim.name() + " was ready again " + rejoined + " after the kill.");
+    Window cut =
+        window.filter(o -> o.ending() == Outcome.Ending.LOST && !o.ingress().equals(victim.name()));
+    if (cut.requests() > 0) {
+      violations.add("Nodes that were not killed lost requests: " + cut.failureCodes() + ".");
     }
-    return new Result(summary, details, broken);
+    return new Result(window.failed() + "; " + state, details, violations);
   }
 
-  private static String lastFailure(Window window, long killed) {
-    return window.failures().stream().mapToLong(Outcome::endNanos).max().stream()
-        .mapToObj(last -> ", the last " + Text.seconds(Duration.ofNanos(last - killed)))
-        .map(time -> time + " after the kill")
-        .findFirst()
-        .orElse("");
-  }
-
-  private static void late(Window window, long killed, List<String> broken) {
-    long end = killed + FAILURES_END.toNanos();
-    List<Outcome> late =
-        window.failures().stream().filter(failure -> failure.startNanos() - end > 0).toList();
-    if (!late.isEmpty()) {
-      broken.add(
-          "Requests that were sent later than "
-              + Text.seconds(FAILURES_END)
-              + " after the kill failed: "
-              + Text.byCode(Window.of(late).failuresByCode())
-              + ".");
+  private static List<String> describeFailures(Window window, long killedNanos) {
+    List<Outcome> failures = window.failures();
+    if (failures.isEmpty()) {
+      return List.of(window.failed() + ".");
     }
-  }
-
-  /** Only the ingress that died may lose connections. */
-  private void lostElsewhere(Window window, List<String> broken) {
-    long lost =
-        window.failures().stream()
-            .filter(failure -> failure.ending() == Outcome.Ending.LOST)
-            .filter(failure -> !failure.ingress().equals(victim.name()))
-            .count();
-    if (lost > 0) {
-      broken.add(Text.count(lost, "connection", "connections") + " to other nodes broke.");
-    }
+    long last = failures.stream().mapToLong(o -> o.endNanos() - killedNanos).max().orElseThrow();
+    return List.of(
+        window.failed() + ": " + window.failureCodes() + ".",
+        "The last failure came " + Text.seconds(Duration.ofNanos(last)) + " after the kill.");
   }
 }

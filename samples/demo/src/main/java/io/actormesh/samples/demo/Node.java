@@ -14,8 +14,21 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the shop: a JVM of its own. It can be started again after it has ended. */
+/** A node of the shop, which runs in its own JVM. It can be restarted after it has exited. */
 final class Node {
+
+  private static final List<String> OPTIONS =
+      List.of(
+          // A fixed heap and a large metaspace avoid full collections during the start.
+          "-Xms256m",
+          "-Xmx256m",
+          "-XX:MetaspaceSize=128m",
+          "-XX:+UseSerialGC",
+          // C2 pays off after minutes. Until then it takes CPU time from the other JVMs.
+          "-XX:TieredStopAtLevel=1",
+          // Partitions move one at a time, so the default of 64 would keep these few nodes
+          // rebalancing for most of the demo.
+          "-Dactormesh.keyed.partitions=12");
 
   private final String name;
   private final String warehouse;
@@ -27,7 +40,7 @@ final class Node {
   private final int httpPort;
   private final int adminPort;
   private volatile @Nullable Process process;
-  private volatile boolean askedToEnd;
+  private volatile boolean stopRequested;
   private int earlierLines;
   private boolean closed;
 
@@ -57,12 +70,12 @@ final class Node {
     return warehouse;
   }
 
-  /** The address that other nodes join it by. */
+  /** Returns the address through which other nodes join. */
   String seed() {
     return "127.0.0.1:" + clusterPort;
   }
 
-  /** Its HTTP ingress. */
+  /** Returns the address of the HTTP ingress. */
   URI http() {
     return URI.create("http://127.0.0.1:" + httpPort);
   }
@@ -71,12 +84,22 @@ final class Node {
     return URI.create("http://127.0.0.1:" + adminPort);
   }
 
-  /** Starts it, unless the demo is ending. */
-  synchronized void start(String seeds, Map<String, String> more) {
+  /** Starts the node, unless the demo is exiting. */
+  void start(String seeds, Map<String, String> more) {
+    Path archive = ClassArchive.of(jar);
+    // A missing archive would also disable the JDK's default archive.
+    start(
+        seeds,
+        more,
+        Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of());
+  }
+
+  /** Starts the node with additional JVM options, unless the demo is exiting. */
+  synchronized void start(String seeds, Map<String, String> more, List<String> jvmOptions) {
     if (closed) {
       return;
     }
-    ProcessBuilder builder = new ProcessBuilder(command());
+    ProcessBuilder builder = new ProcessBuilder(command(jvmOptions));
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(variable -> variable.startsWith("MESH_"));
     environment.putAll(variables(seeds));
@@ -86,7 +109,7 @@ final class Node {
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     earlierLines = process == null ? 0 : logLines().size();
-    askedToEnd = false;
+    stopRequested = false;
     try {
       process = builder.start();
     } catch (IOException e) {
@@ -94,20 +117,20 @@ final class Node {
     }
   }
 
-  /** As {@code kill -9} does. */
+  /** Sends SIGKILL and waits for the process to exit. */
   void kill() {
-    askedToEnd = true;
+    stopRequested = true;
     started().destroyForcibly();
-    awaitEnd(Duration.ofSeconds(5));
+    awaitExit(DemoMesh.TIMEOUT);
   }
 
-  /** As {@code kill} does: the node drains before it ends. */
+  /** Sends SIGTERM, which makes the node drain and exit. */
   void terminate() {
-    askedToEnd = true;
+    stopRequested = true;
     started().destroy();
   }
 
-  /** Ends it for good: it cannot be started any more. */
+  /** Kills the node and prevents further starts. */
   synchronized void close() {
     closed = true;
     if (alive()) {
@@ -124,12 +147,12 @@ final class Node {
     return current != null && current.isAlive();
   }
 
-  /** Whether it has ended without having been told to. */
+  /** Returns whether the process exited without being told to. */
   boolean crashed() {
-    return wasStarted() && !alive() && !askedToEnd;
+    return wasStarted() && !alive() && !stopRequested;
   }
 
-  /** Why it has ended. */
+  /** Returns the exit code and its cause. */
   synchronized String exitReason() {
     List<String> lines = logLines();
     return ExitReason.of(started().exitValue(), lines.subList(earlierLines, lines.size()));
@@ -139,17 +162,17 @@ final class Node {
     return started().pid();
   }
 
-  /** Whether it has ended within this time. */
-  boolean awaitEnd(Duration patience) {
+  /** Returns whether the process exited within the timeout. */
+  boolean awaitExit(Duration timeout) {
     try {
-      return started().waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return started().waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  /** What it has written so far, since its first start. */
+  /** Returns the log of all runs of this node. */
   List<String> logLines() {
     try {
       return Files.readAllLines(log);
@@ -182,20 +205,11 @@ final class Node {
         database);
   }
 
-  private List<String> command() {
+  private List<String> command(List<String> jvmOptions) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Xmx256m");
-    command.add("-XX:+UseSerialGC");
-    // With the default, loading classes causes full collections during the start.
-    command.add("-XX:MetaspaceSize=128m");
-    // C2 pays off after minutes; until then it takes processor time that others need to start.
-    command.add("-XX:TieredStopAtLevel=1");
-    // Classes from an archive load in half the time. Without the file the JVM would be slower yet.
-    Path archive = Path.of(jar.toString().replaceFirst("\\.jar$", ".jsa"));
-    if (Files.exists(archive)) {
-      command.add("-XX:SharedArchiveFile=" + archive);
-    }
+    command.addAll(OPTIONS);
+    command.addAll(jvmOptions);
     command.add("-jar");
     command.add(jar.toString());
     return command;

@@ -43,8 +43,8 @@ record Outcome(
     UNTYPED,
     /** The connection broke before the answer. */
     LOST,
-    /** There was no answer in time. */
-    LATE
+    /** No response arrived, not even long after the deadline. */
+    UNANSWERED
   }
 
   boolean failed() {

@@ -4,38 +4,38 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Changes policies while the mesh runs, by the requests that {@code meshctl policies} sends. Each
- * method returns what went wrong, if anything did.
+ * Changes policies with the requests that {@code meshctl policies} sends. Each method repeats its
+ * request until all nodes have applied the change, and returns the problem if they never do.
  *
- * @param node any node: it sees to it that all others do the same
+ * @param node the node that receives the requests
  */
-record Policies(Admin admin, Node node) {
+record Policies(DemoMesh mesh, Node node) {
 
-  /** Lays settings over those in force. */
+  /** Merges settings into the policy of a service. */
   Optional<String> put(String service, String settings) {
-    return judge(admin.send(node, "PATCH", path(service), settings));
+    return change("PATCH", service, settings);
   }
 
-  /** Takes all changes back, so that the files alone hold again. */
+  /** Removes all changes, so that only the configuration files apply. */
   Optional<String> delete(String service) {
-    return judge(admin.send(node, "DELETE", path(service), ""));
+    return change("DELETE", service, "");
   }
 
-  private static String path(String service) {
-    return "/mesh/v1/policies/" + service;
+  private Optional<String> change(String method, String service, String body) {
+    Supplier<Optional<String>> attempt =
+        () -> check(mesh.admin().send(node, method, "/mesh/v1/policies/" + service, body));
+    return mesh.await(() -> attempt.get().isEmpty()) ? Optional.empty() : attempt.get();
   }
 
-  /** A change is complete if it is {@code applied} on all nodes, such as {@code 3/3}. */
-  static Optional<String> judge(String answer) {
-    List<String> nodes = List.of(page(answer).path("applied").asText().split("/"));
+  /** Returns a problem unless the response says that all nodes applied the change, as in "3/3". */
+  static Optional<String> check(String response) {
+    JsonNode page = response.isEmpty() ? MissingNode.getInstance() : Status.json(response);
+    List<String> nodes = List.of(page.path("applied").asText().split("/"));
     return nodes.size() == 2 && nodes.get(0).equals(nodes.get(1))
         ? Optional.empty()
-        : Optional.of("The policy is not in force on all nodes: " + answer);
-  }
-
-  private static JsonNode page(String answer) {
-    return answer.isEmpty() ? MissingNode.getInstance() : Status.json(answer);
+        : Optional.of("The policy change did not take effect on all nodes: " + response);
   }
 }

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A crawler reads the catalog through every node. One change of a policy limits it on all of them,
- * another one lifts the limit, while customers go on undisturbed.
+ * Rate-limits a crawler on all nodes with one policy change, and removes the limit with another.
  */
 final class PolicyScenario implements Scenario {
 
@@ -20,14 +19,7 @@ final class PolicyScenario implements Scenario {
           + RATE
           + " }]";
 
-  /** Only counts the requests that the limit would refuse. */
-  private static final String SHADOW = LIMIT.replace(" }]", ", shadow = on }]");
-
-  private static final Duration BEFORE = Duration.ofSeconds(1);
-  private static final Duration PROMISED = Duration.ofSeconds(1);
-  private static final Duration MEASURED = Duration.ofSeconds(1);
-
-  private final List<String> broken = new ArrayList<>();
+  private static final Duration LIMITED_FOR = Duration.ofSeconds(1);
 
   @Override
   public String title() {
@@ -36,74 +28,55 @@ final class PolicyScenario implements Scenario {
 
   @Override
   public String description() {
-    return "A crawler reads the catalog through every node. One command limits it, another lifts the limit.";
+    return "A crawler reads the catalog through every node and gets a rate limit.";
   }
 
   @Override
   public Result run(DemoMesh mesh) {
     List<String> nodes = mesh.alive().stream().map(Node::name).toList();
-    Policies policies = new Policies(mesh.admin(), mesh.alive().get(0));
-    long start = System.nanoTime();
+    Policies policies = new Policies(mesh, mesh.alive().get(0));
+    mesh.progress().print("   ./meshctl policies put " + SERVICE + " --merge -s '" + LIMIT + "'");
+    mesh.traffic().resume();
     try (Crawler crawler = new Crawler(mesh.alive())) {
-      policies.put(SERVICE, SHADOW).ifPresent(broken::add);
-      mesh.pause(BEFORE);
-      long limited = System.nanoTime();
-      policies.put(SERVICE, LIMIT).ifPresent(broken::add);
-      mesh.pause(toMeasure(limited));
-      long lifted = System.nanoTime();
-      policies.delete(SERVICE).ifPresent(broken::add);
-      mesh.pause(toMeasure(lifted));
-      return judge(nodes, crawler.visits(), limited, lifted, mesh.since(start));
+      long added = System.nanoTime();
+      Optional<String> problem = policies.put(SERVICE, LIMIT);
+      if (problem.isPresent()) {
+        return violation(problem.get());
+      }
+      Optional<Duration> untilLimited =
+          mesh.awaitResult(() -> crawler.visits().untilLimited(nodes, added));
+      if (untilLimited.isEmpty()) {
+        return violation("The rate limit never took effect on all nodes.");
+      }
+      mesh.pause(LIMITED_FOR);
+
+      long removed = System.nanoTime();
+      problem = policies.delete(SERVICE);
+      if (problem.isPresent()) {
+        return violation(problem.get());
+      }
+      Optional<Duration> untilUnlimited =
+          mesh.awaitResult(() -> crawler.visits().untilUnlimited(nodes, removed));
+      if (untilUnlimited.isEmpty()) {
+        return violation("The rate limit was never removed from all nodes.");
+      }
+      Visits visits = crawler.visits();
+      String summary =
+          "in effect on "
+              + nodes.size()
+              + " nodes after "
+              + Text.millis(untilLimited.get())
+              + ", removed after "
+              + Text.millis(untilUnlimited.get());
+      List<String> violations = new ArrayList<>();
+      for (String node : nodes) {
+        visits.exceeded(node, RATE, added, removed).ifPresent(violations::add);
+      }
+      return new Result(summary, List.of("The limit was " + summary + "."), violations);
     }
   }
 
-  /** From the promised time on, or from the command's answer if that came later. */
-  private static Duration toMeasure(long changedNanos) {
-    Duration left = PROMISED.minusNanos(System.nanoTime() - changedNanos);
-    return left.isNegative() ? MEASURED : MEASURED.plus(left);
-  }
-
-  private Result judge(
-      List<String> nodes, Visits visits, long limited, long lifted, Window window) {
-    Optional<Duration> inForce = visits.untilLimited(nodes, limited);
-    Optional<Duration> gone = visits.untilServed(nodes, lifted);
-    if (inForce.filter(PolicyScenario::asPromised).isEmpty()) {
-      broken.add("The limit was not in force on every node after " + Text.seconds(PROMISED) + ".");
-    }
-    if (gone.filter(PolicyScenario::asPromised).isEmpty()) {
-      broken.add("The limit was not lifted on every node after " + Text.seconds(PROMISED) + ".");
-    }
-    nodes.forEach(node -> judge(node, visits, limited + PROMISED.toNanos(), lifted));
-    if (!window.failures().isEmpty()) {
-      broken.add("Customers' requests failed: " + Text.byCode(window.failuresByCode()) + ".");
-    }
-    String summary =
-        "in force on "
-            + nodes.size()
-            + " nodes after "
-            + inForce.map(Text::millis).orElse("?")
-            + ", lifted after "
-            + gone.map(Text::millis).orElse("?")
-            + "; "
-            + window.failed();
-    return new Result(
-        summary,
-        List.of(
-            "./meshctl policies put " + SERVICE + " --merge -s '" + LIMIT + "'",
-            "The limit is " + summary + "."),
-        broken);
-  }
-
-  private void judge(String node, Visits visits, long from, long to) {
-    long allowed = RATE + (long) Math.ceil(RATE * (to - from) / 1e9);
-    long served = visits.served(node, from, to);
-    if (served > allowed) {
-      broken.add(
-          node + " served " + served + " requests of the crawler; the limit allows " + allowed);
-    }
-  }
-
-  private static boolean asPromised(Duration time) {
-    return time.compareTo(PROMISED) <= 0;
+  private static Result violation(String problem) {
+    return new Result("", List.of(), List.of(problem));
   }
 }

@@ -5,12 +5,12 @@ import io.actormesh.samples.demo.Scenario.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Sums up all scenarios, and tells whether every promise was kept. */
+/** The results of all steps. */
 final class Report {
 
-  /** What timers and a busy machine may add to a deadline. */
-  private static final Duration GRACE = Duration.ofSeconds(1);
+  private static final String TOTAL = "Total";
 
   private record Entry(String title, Result result) {}
 
@@ -20,53 +20,32 @@ final class Report {
     entries.add(new Entry(title, result));
   }
 
-  /** Promises that were not kept, in any scenario or over all requests. */
-  List<String> broken(Window all) {
-    List<String> broken = new ArrayList<>();
+  /** Returns the guarantees that were broken in a step, or by any of the requests. */
+  List<String> violations(Window all) {
+    List<String> violations = new ArrayList<>();
     for (Entry entry : entries) {
-      entry.result().broken().forEach(promise -> broken.add(entry.title() + ": " + promise));
+      entry.result().violations().forEach(text -> violations.add(entry.title() + ": " + text));
     }
-    untyped(all, broken);
-    late(all, broken);
-    return broken;
+    describe(all, Ending.UNTYPED, "failed without an error code").ifPresent(violations::add);
+    describe(all, Ending.UNANSWERED, "got no response").ifPresent(violations::add);
+    return violations;
   }
 
-  /** A line for each scenario, after one for all requests. */
-  List<String> summary(Window all, Duration running) {
-    int width = entries.stream().mapToInt(entry -> entry.title().length()).max().orElse(0) + 2;
-    List<String> lines = new ArrayList<>();
-    entries.stream()
-        .filter(entry -> !entry.result().summary().isEmpty())
-        .map(entry -> "  " + Text.pad(entry.title(), width) + entry.result().summary())
-        .forEach(lines::add);
-    lines.add("  " + Text.pad("In all", width) + all.failed() + " in " + Text.seconds(running));
-    return lines;
+  private static Optional<String> describe(Window all, Ending ending, String problem) {
+    Window matching = all.filter(outcome -> outcome.ending() == ending);
+    String count = Text.count(matching.requests(), "request", "requests");
+    return matching.outcomes().stream()
+        .findFirst()
+        .map(first -> count + " " + problem + ", for example: " + first.detail());
   }
 
-  private static void untyped(Window all, List<String> broken) {
-    List<Outcome> untyped =
-        all.outcomes().stream().filter(o -> o.ending() == Ending.UNTYPED).toList();
-    if (!untyped.isEmpty()) {
-      broken.add(
-          "Failures without a stable code: "
-              + Text.byCode(Window.of(untyped).failuresByCode())
-              + ", such as: "
-              + untyped.get(0).detail());
-    }
-  }
-
-  private static void late(Window all, List<String> broken) {
-    Duration limit = ShopRequest.DEADLINE.plus(GRACE);
-    long late =
-        all.outcomes().stream()
-            .filter(o -> o.ending() == Ending.LATE || o.took().compareTo(limit) > 0)
-            .count();
-    if (late > 0) {
-      broken.add(
-          Text.count(late, "request", "requests")
-              + " took longer than "
-              + Text.seconds(limit)
-              + ".");
-    }
+  /** Returns a row for each step that has a summary, followed by the total. */
+  List<String> summary(Window all, Duration elapsed) {
+    List<Entry> shown = entries.stream().filter(e -> !e.result().summary().isEmpty()).toList();
+    int width = shown.stream().mapToInt(e -> e.title().length()).max().orElse(TOTAL.length()) + 2;
+    List<String> rows = new ArrayList<>();
+    shown.forEach(e -> rows.add("  " + Text.pad(e.title(), width) + e.result().summary()));
+    rows.add("  " + Text.pad(TOTAL, width) + all.failed() + "; " + Text.seconds(elapsed));
+    return rows;
   }
 }

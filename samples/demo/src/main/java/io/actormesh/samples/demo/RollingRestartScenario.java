@@ -1,12 +1,10 @@
 package io.actormesh.samples.demo;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Every node is replaced, one after the other, as a deployment does. */
+/** Restarts all nodes one at a time, as a rolling update does. No request may be lost. */
 final class RollingRestartScenario implements Scenario {
 
   @Override
@@ -16,34 +14,31 @@ final class RollingRestartScenario implements Scenario {
 
   @Override
   public String description() {
-    return "One after the other, under load.";
+    return "The nodes are drained and restarted one at a time, under load.";
   }
 
   @Override
   public Result run(DemoMesh mesh) {
+    mesh.traffic().resume();
     long start = System.nanoTime();
-    List<String> broken = new ArrayList<>();
     for (Node node : mesh.alive()) {
       Optional<String> problem = mesh.replace(node, Map.of());
       if (problem.isPresent()) {
-        broken.add(problem.get());
-        break;
+        return Result.aborted(problem.get());
       }
     }
-    Duration took = Duration.ofNanos(System.nanoTime() - start);
-    Window window = mesh.since(start);
-    if (!window.failures().isEmpty()) {
-      broken.add("Requests were lost: " + Text.byCode(window.failuresByCode()) + ".");
-    }
+    Window window = mesh.traffic().pause();
+    String nodes = Text.count(mesh.alive().size(), "node", "nodes");
     return new Result(
         window.failed(),
         List.of(
-            Text.count(mesh.alive().size(), "node was", "nodes were")
-                + " replaced in "
-                + Text.seconds(took)
+            "Restarted "
+                + nodes
+                + " in "
+                + Text.secondsSince(start)
                 + "; "
                 + window.failed()
                 + "."),
-        broken);
+        window.lostRequests());
   }
 }

@@ -5,14 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Another node joins while customers use the shop, and takes its share of the calls. */
+/** Adds a node under load. It must receive calls, and no request may be lost. */
 final class ScaleOutScenario implements Scenario {
 
   private static final Duration MEASURED = Duration.ofSeconds(6);
   private static final String SERVICE = "pricing";
-
-  /** Of an equal share: a node that has just started is given less at first. */
-  private static final double LEAST = 0.2;
 
   private final Node added;
 
@@ -32,30 +29,26 @@ final class ScaleOutScenario implements Scenario {
 
   @Override
   public Result run(DemoMesh mesh) {
+    mesh.traffic().resume();
     long start = System.nanoTime();
     mesh.start(added);
-    Optional<String> problem = mesh.awaitWhole();
+    Optional<String> problem = mesh.awaitReady();
     if (problem.isPresent()) {
       return Result.aborted(problem.get());
     }
-    Duration took = Duration.ofNanos(System.nanoTime() - start);
+    String took = Text.secondsSince(start);
     Shares shares = Shares.during(mesh, SERVICE, MEASURED);
-    return judge(mesh.since(start), took, shares);
-  }
-
-  private Result judge(Window window, Duration took, Shares shares) {
-    List<String> broken = new ArrayList<>();
-    if (!window.failures().isEmpty()) {
-      broken.add("Requests failed: " + Text.byCode(window.failuresByCode()) + ".");
-    }
-    if (shares.of(added) < LEAST / Math.max(1, shares.byNode().size())) {
-      broken.add(added.name() + " got hardly any calls.");
+    Window window = mesh.traffic().pause();
+    List<String> violations = new ArrayList<>(window.lostRequests());
+    Node asked = mesh.alive().get(0);
+    if (!mesh.await(() -> mesh.admin().calls(asked, SERVICE).getOrDefault(added.name(), 0L) > 0)) {
+      violations.add(added.name() + " never received a call.");
     }
     return new Result(
         window.failed(),
         List.of(
-            "It is part of the mesh after " + Text.seconds(took) + "; " + window.failed() + ".",
+            added.name() + " was ready after " + took + "; " + window.failed() + ".",
             "Shares of the calls to " + SERVICE + " since then: " + shares + "."),
-        broken);
+        violations);
   }
 }

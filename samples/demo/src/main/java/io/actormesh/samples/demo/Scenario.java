@@ -2,35 +2,39 @@ package io.actormesh.samples.demo;
 
 import java.util.List;
 
-/** Something that happens to the mesh while customers use the shop. */
+/** One step of the demo. */
 interface Scenario {
 
-  /** A few words for headings. */
+  /** Returns the heading of the step. */
   String title();
 
-  /** What happens, in a sentence. */
+  /** Returns a sentence that says what the step does. */
   String description();
 
-  /** Lets it happen and judges what customers noticed of it. */
+  /** Runs the step and checks its guarantees. Durations are reported, but never checked. */
   Result run(DemoMesh mesh);
 
   /**
-   * What was found.
+   * The result of a step.
    *
-   * @param summary the most important figures, for the end of the demo; empty = none
-   * @param details further findings, in sentences
-   * @param broken promises that were not kept; none if all is well
+   * @param summary the main figures, for the table at the end; empty if the step has no row there
+   * @param details the sentences that are printed after the step
+   * @param violations the guarantees that were broken
+   * @param aborted whether the cluster is in a state in which later steps cannot run
    */
-  record Result(String summary, List<String> details, List<String> broken) {
+  record Result(String summary, List<String> details, List<String> violations, boolean aborted) {
 
     public Result {
       details = List.copyOf(details);
-      broken = List.copyOf(broken);
+      violations = List.copyOf(violations);
     }
 
-    /** The scenario could not be run to its end. */
+    Result(String summary, List<String> details, List<String> violations) {
+      this(summary, details, violations, false);
+    }
+
     static Result aborted(String reason) {
-      return new Result("", List.of(), List.of(reason));
+      return new Result("", List.of(), List.of(reason), true);
     }
   }
 }

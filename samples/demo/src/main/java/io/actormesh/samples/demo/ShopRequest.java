@@ -1,8 +1,8 @@
 package io.actormesh.samples.demo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request of a customer.
  *
- * @param operation the service and operation behind it
- * @param path of the request
- * @param body sent with POST; null = GET
- * @param order the order to be placed; null for every other request
+ * @param operation the service and operation that handle it
+ * @param body the JSON body, or null if the request has none
+ * @param order the order that it places, or null for any other request
  */
-record ShopRequest(String operation, String path, @Nullable String body, @Nullable Order order) {
+record ShopRequest(
+    String operation, String method, String path, @Nullable String body, @Nullable Order order) {
 
-  /** How long a call may take, sent as {@code Mesh-Deadline}. */
-  static final Duration DEADLINE = Duration.ofSeconds(5);
+  /** The deadline, sent as {@code Mesh-Deadline}. A busy machine alone does not make it expire. */
+  static final Duration DEADLINE = Duration.ofSeconds(15);
 
-  /** When a customer gives up. The mesh answers at the deadline at the latest. */
-  static final Duration PATIENCE = DEADLINE.plusSeconds(1);
+  /** The time after which a customer concludes that no response will arrive. */
+  static final Duration TIMEOUT = DEADLINE.multipliedBy(3);
 
-  /** How many services the shop has. */
+  /** The number of services of the shop. */
   static final int SERVICES = 7;
 
   private static final List<String> SKUS = List.of("mug", "lamp", "chair", "rug");
@@ -39,46 +39,62 @@ record ShopRequest(String operation, String path, @Nullable String body, @Nullab
    */
   record Order(String id, int units, boolean tooLarge) {}
 
-  /** A request as shops get them: customers look around more often than they buy. */
+  /** Returns a random request. One in four is an order; the others only read. */
   static ShopRequest random(RandomGenerator random, String orderId) {
     int dice = random.nextInt(100);
     String sku = SKUS.get(random.nextInt(SKUS.size()));
     if (dice < 35) {
-      return new ShopRequest("catalog/find", "/catalog/" + sku, null, null);
+      return new ShopRequest("catalog/find", "GET", "/catalog/" + sku, null, null);
     }
     if (dice < 45) {
-      return new ShopRequest("catalog/browse", "/catalog", null, null);
+      return new ShopRequest("catalog/browse", "GET", "/catalog", null, null);
     }
     if (dice < 60) {
-      return new ShopRequest("inventory/level", "/stock/" + sku, null, null);
+      return new ShopRequest("inventory/level", "GET", "/stock/" + sku, null, null);
     }
     int quantity = 1 + random.nextInt(3);
     if (dice < 75) {
       String body = "{\"lines\":" + lines(sku, quantity) + "}";
-      return new ShopRequest("pricing/quote", "/pricing/quote", body, null);
+      return new ShopRequest("pricing/quote", "POST", "/pricing/quote", body, null);
     }
     return order(random.nextInt(ONE_PIANO_IN) == 0 ? "piano" : sku, quantity, orderId);
   }
 
-  /** The request to the ingress of a node. */
-  HttpRequest at(URI ingress) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(ingress.resolve(path))
-            .timeout(PATIENCE)
-            .header("Mesh-Deadline", DEADLINE.toSeconds() + "s");
+  /** Returns this request in HTTP/1.1's wire format. */
+  String encode(URI ingress) {
+    String head =
+        method
+            + " "
+            + path
+            + " HTTP/1.1\r\nHost: "
+            + ingress.getAuthority()
+            + "\r\nMesh-Deadline: "
+            + DEADLINE.toSeconds()
+            + "s\r\n";
     return body == null
-        ? request.GET().build()
-        : request
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(body))
-            .build();
+        ? head + "\r\n"
+        : head
+            + "Content-Type: application/json\r\nContent-Length: "
+            + body.getBytes(UTF_8).length
+            + "\r\n\r\n"
+            + body;
   }
 
-  /** Buys so many of a product. */
+  /** Returns a request that puts two mugs into a customer's cart. */
+  static ShopRequest putInCart(String customer) {
+    return new ShopRequest(
+        "carts/put", "PUT", "/carts/" + customer + "/mug", "{\"quantity\":2}", null);
+  }
+
+  static ShopRequest showCart(String customer) {
+    return new ShopRequest("carts/show", "GET", "/carts/" + customer, null, null);
+  }
+
+  /** Returns a request that places an order. */
   static ShopRequest order(String sku, int quantity, String orderId) {
     String body = "{\"orderId\":\"" + orderId + "\",\"lines\":" + lines(sku, quantity) + "}";
     Order order = new Order(orderId, quantity, sku.equals("piano"));
-    return new ShopRequest("checkout/place-order", "/checkout", body, order);
+    return new ShopRequest("checkout/place-order", "POST", "/checkout", body, order);
   }
 
   private static String lines(String sku, int quantity) {

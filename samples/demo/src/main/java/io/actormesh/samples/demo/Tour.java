@@ -13,7 +13,7 @@ final class Tour {
     Node first = nodes.get(0);
     Node second = nodes.get(1);
     List<String> lines = new ArrayList<>();
-    lines.add("The mesh stays up until Ctrl-C. Every node has the dashboard:");
+    lines.add("The nodes keep running until you press Ctrl-C. Each of them serves the dashboard:");
     nodes.forEach(node -> lines.add("  " + node.admin() + "/ui/"));
     lines.add("Try:");
     lines.add("  curl -s " + first.http() + "/catalog");
@@ -27,7 +27,7 @@ final class Tour {
     lines.add("  ./meshctl check -a " + first.admin());
     lines.add("  ./meshctl policies get pricing -a " + first.admin());
     lines.add("  kill -9 " + second.pid() + "   # " + second.name());
-    lines.add("Logs of the nodes: " + logs + "/*.log");
+    lines.add("Node logs: " + logs);
     return lines;
   }
 }

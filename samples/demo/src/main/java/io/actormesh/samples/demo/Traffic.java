@@ -1,97 +1,127 @@
 package io.actormesh.samples.demo;
 
-import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Customers that send requests at a steady rate, each with a thread and a connection. */
+/**
+ * The background load: customers that each have a thread and send one request at a time. They pause
+ * between the steps of the demo, so that every request belongs to exactly one step. Thread-safe.
+ */
 final class Traffic {
 
-  private static final int CUSTOMERS = 24;
-  private static final Duration EVERY = Duration.ofMillis(120);
+  static final int CUSTOMERS = 24;
+
+  /** The total request rate after {@link #resume}. */
+  static final int REQUESTS_PER_SECOND = 200;
+
+  private static final long INTERVAL_NANOS =
+      Duration.ofSeconds(CUSTOMERS).toNanos() / REQUESTS_PER_SECOND;
   private static final long SEED = 2_026;
+
+  private enum Mode {
+    PAUSED,
+    PACED,
+    FULL_SPEED
+  }
 
   private final List<Node> nodes;
   private final Outcomes outcomes;
   private final AtomicInteger orders = new AtomicInteger();
-  private final List<Thread> threads = new ArrayList<>();
-  private final ExecutorService executor = Executors.newFixedThreadPool(4, Traffic::daemon);
+  private Mode mode = Mode.PAUSED;
+  private int inFlight;
+  private int resumedAt;
 
-  /** Each request holds the read lock, so that the write lock pauses all customers. */
-  private final ReentrantReadWriteLock pause = new ReentrantReadWriteLock(true);
-
-  Traffic(List<Node> nodes, Outcomes outcomes) {
+  private Traffic(List<Node> nodes, Outcomes outcomes) {
     this.nodes = nodes;
     this.outcomes = outcomes;
   }
 
-  void start() {
+  /** Creates the customers, which are paused at first. */
+  static Traffic create(List<Node> nodes, Outcomes outcomes) {
+    Traffic traffic = new Traffic(nodes, outcomes);
     for (int number = 0; number < CUSTOMERS; number++) {
-      int own = number;
-      Thread thread = new Thread(() -> shop(own), "customer-" + number);
+      int customer = number;
+      Thread thread = new Thread(() -> traffic.shop(customer), "customer-" + number);
       thread.setDaemon(true);
-      threads.add(thread);
       thread.start();
     }
+    return traffic;
   }
 
-  /** Runs a task while no request is under way. */
-  void whilePaused(Runnable task) {
-    pause.writeLock().lock();
+  /** Lets the customers send {@link #REQUESTS_PER_SECOND}. */
+  void resume() {
+    resume(Mode.PACED);
+  }
+
+  private synchronized void resume(Mode next) {
+    mode = next;
+    resumedAt = outcomes.position();
+    notifyAll();
+  }
+
+  /** Lets each customer send its next request as soon as it has a response. */
+  void resumeAtFullSpeed() {
+    resume(Mode.FULL_SPEED);
+  }
+
+  /** Waits for the requests in flight, and returns all requests since the customers resumed. */
+  synchronized Window pause() {
+    mode = Mode.PAUSED;
     try {
-      task.run();
-    } finally {
-      pause.writeLock().unlock();
+      while (inFlight > 0) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-  }
-
-  /** Sends no more requests, and waits for the answers to those under way. */
-  void stop() {
-    whilePaused(() -> threads.forEach(Thread::interrupt));
-    executor.shutdown();
+    return outcomes.from(resumedAt);
   }
 
   private void shop(int number) {
-    Customer customer =
-        new Customer(
-            number, client(), new IngressOrder(nodes, number, System.nanoTime()), outcomes);
     SplittableRandom random = new SplittableRandom(SEED + number);
-    long next = System.nanoTime() + EVERY.toNanos() * number / CUSTOMERS;
-    try {
+    long offset = INTERVAL_NANOS * number / CUSTOMERS;
+    try (Customer customer = new Customer(number, nodes, outcomes)) {
       while (true) {
-        TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
-        pause.readLock().lockInterruptibly();
-        try {
-          customer.run(ShopRequest.random(random, "order-" + orders.incrementAndGet()));
-        } finally {
-          pause.readLock().unlock();
+        if (awaitResume() == Mode.PACED) {
+          // Fixed slots keep the customers evenly spread. A slot that has passed is skipped.
+          long sinceSlot = Math.floorMod(System.nanoTime() - offset, INTERVAL_NANOS);
+          TimeUnit.MILLISECONDS.sleep(
+              TimeUnit.NANOSECONDS.toMillis(INTERVAL_NANOS - sinceSlot) + 1);
         }
-        // Requests that could not be sent in time are left out, not made up for.
-        next = Math.max(next + EVERY.toNanos(), System.nanoTime());
+        if (tryBegin()) {
+          try {
+            customer.run(ShopRequest.random(random, "order-" + orders.incrementAndGet()));
+          } finally {
+            end();
+          }
+        }
       }
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private HttpClient client() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(Duration.ofSeconds(1))
-        .executor(executor)
-        .build();
+  private synchronized Mode awaitResume() throws InterruptedException {
+    while (mode == Mode.PAUSED) {
+      wait();
+    }
+    return mode;
   }
 
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "http");
-    thread.setDaemon(true);
-    return thread;
+  private synchronized boolean tryBegin() {
+    if (mode == Mode.PAUSED) {
+      return false;
+    }
+    inFlight++;
+    return true;
+  }
+
+  private synchronized void end() {
+    if (--inFlight == 0 && mode == Mode.PAUSED) {
+      notifyAll();
+    }
   }
 }

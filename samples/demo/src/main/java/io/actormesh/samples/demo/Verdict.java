@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.actormesh.samples.demo.Outcome.Ending;
 import io.actormesh.samples.demo.ShopRequest.Order;
 import java.io.IOException;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.net.SocketTimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +18,16 @@ record Verdict(Ending ending, String code, String started, String detail) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Pattern CODE = Pattern.compile("MESH-[A-Z]+(?:-[A-Z]+)*");
 
-  static Verdict of(HttpResponse<String> response, @Nullable Order order) {
-    JsonNode body = json(response.body());
-    if (response.statusCode() < 300) {
-      String warehouse = order == null ? "" : body.path("warehouse").asText();
+  static Verdict of(HttpConnection.Response response, @Nullable Order order) {
+    if (response.status() < 300) {
+      String warehouse = order == null ? "" : json(response.body()).path("warehouse").asText();
       return new Verdict(Ending.ANSWERED, warehouse, "", "");
     }
+    JsonNode body = json(response.body());
     String code = body.path("code").asText();
     String detail = body.path("detail").asText();
     if (code.isEmpty()) {
-      return new Verdict(Ending.UNTYPED, "HTTP " + response.statusCode(), "", response.body());
+      return new Verdict(Ending.UNTYPED, "HTTP " + response.status(), "", response.body());
     }
     return code.equals("MESH-REJECTED")
         ? rejected(detail, order)
@@ -36,8 +35,8 @@ record Verdict(Ending ending, String code, String started, String detail) {
   }
 
   static Verdict of(IOException failure) {
-    return failure instanceof HttpTimeoutException
-        ? new Verdict(Ending.LATE, "no answer in time", "", failure.toString())
+    return failure instanceof SocketTimeoutException
+        ? new Verdict(Ending.UNANSWERED, "no response", "", failure.toString())
         : new Verdict(Ending.LOST, "connection lost", "", failure.toString());
   }
 

@@ -7,49 +7,72 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Tells from a crawler's answers when every node had begun, or ceased, to limit it. */
+/**
+ * The crawler's responses, which show when each node started and stopped enforcing a rate limit.
+ *
+ * @param all in the order of their completion
+ */
 record Visits(List<Visit> all) {
 
   private static final int SERVED = 200;
   private static final int LIMITED = 429;
 
+  /** A rate limit also admits single requests, so only a run of them shows that it is gone. */
+  static final int UNLIMITED_RUN = 5;
+
   Visits {
     all = List.copyOf(all);
   }
 
-  /**
-   * The time from a change until the last of these nodes refused a request.
-   *
-   * @return nothing if one of them has not refused any
-   */
+  /** Returns the time from a change until every node had rejected a request, if all have. */
   Optional<Duration> untilLimited(Collection<String> nodes, long changedNanos) {
-    return last(nodes, changedNanos, node -> of(node, LIMITED, changedNanos).findFirst());
+    return slowest(nodes, changedNanos, node -> firstLimited(node, changedNanos));
   }
 
   /**
-   * The time from a change until the last of these nodes served all requests again.
-   *
-   * @return nothing if one of them refused requests to the end
+   * Returns the time from a change until every node had begun to serve {@link #UNLIMITED_RUN}
+   * requests in a row, if all have.
    */
-  Optional<Duration> untilServed(Collection<String> nodes, long changedNanos) {
-    return last(
-        nodes,
-        changedNanos,
-        node -> {
-          long refused =
-              of(node, LIMITED, changedNanos).mapToLong(Visit::endNanos).max().orElse(changedNanos);
-          return of(node, SERVED, refused).findFirst();
-        });
+  Optional<Duration> untilUnlimited(Collection<String> nodes, long changedNanos) {
+    return slowest(nodes, changedNanos, node -> startOfServedRun(since(node, changedNanos)));
   }
 
-  /** How many requests a node served between two times. */
-  long served(String node, long fromNanos, long toNanos) {
-    return of(node, SERVED, fromNanos).filter(visit -> visit.endNanos() - toNanos < 0).count();
+  /**
+   * Describes by how much a node exceeded the limit between its first rejection and the removal of
+   * the limit, if it did.
+   *
+   * @param rate the limit in requests per second, which is also the burst size
+   */
+  Optional<String> exceeded(String node, int rate, long addedNanos, long removedNanos) {
+    long from = firstLimited(node, addedNanos).map(Visit::endNanos).orElse(addedNanos);
+    long allowed = rate + (long) Math.ceil(rate * (removedNanos - from) / 1e9);
+    long served =
+        since(node, from).stream()
+            .filter(visit -> visit.status() == SERVED && visit.endNanos() - removedNanos < 0)
+            .count();
+    return served > allowed
+        ? Optional.of(
+            node + " served " + served + " requests where the limit allows " + allowed + ".")
+        : Optional.empty();
   }
 
-  private static Optional<Duration> last(
+  private Optional<Visit> firstLimited(String node, long fromNanos) {
+    return since(node, fromNanos).stream().filter(visit -> visit.status() == LIMITED).findFirst();
+  }
+
+  private static Optional<Visit> startOfServedRun(List<Visit> visits) {
+    int run = 0;
+    for (int i = 0; i < visits.size(); i++) {
+      run = visits.get(i).status() == SERVED ? run + 1 : 0;
+      if (run == UNLIMITED_RUN) {
+        return Optional.of(visits.get(i - run + 1));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Duration> slowest(
       Collection<String> nodes, long changedNanos, Function<String, Optional<Visit>> find) {
     List<Visit> found = nodes.stream().map(find).flatMap(Optional::stream).toList();
     return found.size() < nodes.size()
@@ -59,9 +82,9 @@ record Visits(List<Visit> all) {
             .max(Comparator.naturalOrder());
   }
 
-  private Stream<Visit> of(String node, int status, long fromNanos) {
+  private List<Visit> since(String node, long fromNanos) {
     return all.stream()
-        .filter(visit -> visit.node().equals(node) && visit.status() == status)
-        .filter(visit -> visit.endNanos() - fromNanos > 0);
+        .filter(visit -> visit.node().equals(node) && visit.endNanos() - fromNanos > 0)
+        .toList();
   }
 }

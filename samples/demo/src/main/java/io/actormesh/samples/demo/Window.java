@@ -2,89 +2,85 @@ package io.actormesh.samples.demo;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Figures of the requests that ended within some time.
+ * Statistics of the requests that completed during a period.
  *
- * @param outcomes in the order in which they ended
+ * @param outcomes in the order of their completion
  */
 record Window(List<Outcome> outcomes) {
+
+  /** Load shedding is the correct response of a node that gets too little CPU time. */
+  private static final String SHED = "MESH-OVERLOADED";
+
+  static Window of(Collection<Outcome> outcomes) {
+    return new Window(List.copyOf(outcomes));
+  }
 
   int requests() {
     return outcomes.size();
   }
 
+  Window filter(Predicate<Outcome> matching) {
+    return new Window(outcomes.stream().filter(matching).toList());
+  }
+
   List<Outcome> failures() {
-    return outcomes.stream().filter(Outcome::failed).toList();
+    return filter(Outcome::failed).outcomes();
   }
 
-  /** How many failures there were of each code. */
-  Map<String, Long> failuresByCode() {
+  /** Returns the number of failures by cause, such as "1 MESH-DEADLINE, 3 connection lost". */
+  String failureCodes() {
     return failures().stream()
-        .collect(Collectors.groupingBy(Outcome::code, TreeMap::new, Collectors.counting()));
+        .collect(Collectors.groupingBy(Outcome::code, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .map(entry -> entry.getValue() + " " + entry.getKey())
+        .collect(Collectors.joining(", "));
   }
 
-  /** Such as "2 of 1,934 requests failed". */
+  /** Returns a violation if a request failed for any reason but load shedding, else no element. */
+  List<String> lostRequests() {
+    Window lost = filter(outcome -> outcome.failed() && !outcome.code().equals(SHED));
+    return lost.requests() == 0
+        ? List.of()
+        : List.of(
+            "Requests were lost: "
+                + lost.failureCodes()
+                + ". The first: "
+                + lost.outcomes().get(0).detail());
+  }
+
+  /** Returns a phrase such as "2 of 1,934 requests failed". */
   String failed() {
-    return String.format(
-        Locale.ROOT, "%,d of %,d requests failed", failures().size(), outcomes.size());
+    return String.format(Locale.ROOT, "%,d of %,d requests failed", failures().size(), requests());
   }
 
-  /** Failures and response times in a sentence. */
-  String figures() {
-    return failed()
-        + "; median "
-        + Text.millis(percentile(0.5))
-        + ", 99th percentile "
-        + Text.millis(percentile(0.99))
-        + ".";
+  /** Returns a phrase such as "median 1.2 ms, p99 8.0 ms". */
+  String latency() {
+    return "median " + Text.millis(percentile(0.5)) + ", p99 " + Text.millis(percentile(0.99));
   }
 
-  long refusals() {
-    return outcomes.stream().filter(outcome -> outcome.ending() == Outcome.Ending.REFUSED).count();
-  }
-
-  /** The time within which this share of the requests ended, 0 to 1. */
-  Duration percentile(double share) {
+  /** Returns the latency at a quantile from 0 to 1, by the nearest-rank method. */
+  Duration percentile(double quantile) {
     List<Duration> times = outcomes.stream().map(Outcome::took).sorted().toList();
-    int rank = (int) Math.ceil(share * times.size());
+    int rank = (int) Math.ceil(quantile * times.size());
     return times.isEmpty() ? Duration.ZERO : times.get(Math.max(0, rank - 1));
   }
 
-  /** The longest time that any customer was without a successful answer, from then on. */
-  Duration longestGap(long fromNanos) {
-    Map<Integer, Long> lastSeen = new HashMap<>();
-    long longest = 0;
-    for (Outcome outcome : outcomes) {
-      if (!outcome.failed()) {
-        long last = lastSeen.getOrDefault(outcome.client(), fromNanos);
-        longest = Math.max(longest, outcome.endNanos() - last);
-        lastSeen.put(outcome.client(), outcome.endNanos());
-      }
-    }
-    return Duration.ofNanos(longest);
-  }
-
-  /** These figures for each pair of node and operation that it has. */
+  /** Returns a window for each combination of ingress node and operation. */
   Map<String, Window> byNodeAndOperation() {
-    Map<String, Window> rows = new TreeMap<>();
-    outcomes.stream()
-        .collect(Collectors.groupingBy(Window::row))
-        .forEach((row, those) -> rows.put(row, new Window(those)));
-    return rows;
-  }
-
-  private static String row(Outcome outcome) {
-    return Text.pad(outcome.ingress(), 6) + Text.pad(outcome.operation(), 22);
-  }
-
-  static Window of(Collection<Outcome> outcomes) {
-    return new Window(List.copyOf(outcomes));
+    return outcomes.stream()
+        .collect(
+            Collectors.groupingBy(
+                outcome -> outcome.ingress() + " " + outcome.operation(),
+                TreeMap::new,
+                Collectors.collectingAndThen(Collectors.toList(), Window::of)));
   }
 }

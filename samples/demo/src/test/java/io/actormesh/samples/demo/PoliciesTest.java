@@ -8,14 +8,14 @@ class PoliciesTest {
 
   @Test
   void aChangeIsCompleteWhenAllNodesHaveAppliedIt() {
-    assertThat(Policies.judge("{\"revision\":1,\"applied\":\"3/3\"}")).isEmpty();
-    assertThat(Policies.judge("{\"revision\":1,\"applied\":\"2/3\"}")).isPresent();
+    assertThat(Policies.check("{\"revision\":1,\"applied\":\"3/3\"}")).isEmpty();
+    assertThat(Policies.check("{\"revision\":1,\"applied\":\"2/3\"}")).isPresent();
   }
 
   @Test
   void aRefusedChangeIsToldWithItsReason() {
-    assertThat(Policies.judge("{\"code\":\"MESH-POLICY-INVALID\"}"))
+    assertThat(Policies.check("{\"code\":\"MESH-POLICY-INVALID\"}"))
         .hasValueSatisfying(problem -> assertThat(problem).contains("MESH-POLICY-INVALID"));
-    assertThat(Policies.judge("")).isPresent();
+    assertThat(Policies.check("")).isPresent();
   }
 }

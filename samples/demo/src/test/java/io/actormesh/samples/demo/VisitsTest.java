@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.samples.demo.Crawler.Visit;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VisitsTest {
@@ -33,35 +34,34 @@ class VisitsTest {
   }
 
   @Test
-  void aLimitIsLiftedWhenTheLastRefusalIsFollowedByAnAnswer() {
-    Visits visits =
-        visits(
-            visit("n1", 200, 30),
-            visit("n2", 200, 40), // the limit lets a request pass now and then
-            visit("n2", 429, 60),
-            visit("n2", 200, 90));
+  void aLimitIsRemovedAtTheStartOfARunOfServedRequests() {
+    Visits visits = visitsOfN1(200, 429, 200, 200, 200, 200, 200);
 
-    assertThat(visits.untilServed(NODES, millis(20))).contains(Duration.ofMillis(70));
+    assertThat(visits.untilUnlimited(List.of("n1"), millis(5))).contains(Duration.ofMillis(25));
   }
 
   @Test
-  void aLimitIsNotLiftedWhileANodeRefusesRequests() {
-    Visits visits = visits(visit("n1", 200, 30), visit("n2", 200, 40), visit("n2", 429, 60));
+  void aLimitIsNotRemovedWhileANodeRejectsRequests() {
+    Visits visits = visitsOfN1(200, 429, 200, 200, 429, 200, 200);
 
-    assertThat(visits.untilServed(NODES, millis(20))).isEmpty();
+    assertThat(visits.untilUnlimited(List.of("n1"), millis(5))).isEmpty();
   }
 
   @Test
-  void onlyServedRequestsOfTheTimeCount() {
-    Visits visits =
-        visits(
-            visit("n1", 200, 10),
-            visit("n1", 200, 30),
-            visit("n1", 429, 40),
-            visit("n2", 200, 40),
-            visit("n1", 200, 60));
+  void onlyRequestsBetweenTheFirstRejectionAndTheRemovalCountAgainstTheLimit() {
+    Visits visits = visitsOfN1(200, 200, 200, 429, 200, 200, 200, 200);
 
-    assertThat(visits.served("n1", millis(20), millis(50))).isEqualTo(1);
+    assertThat(visits.exceeded("n1", 1, 0, millis(65))).isEmpty();
+    assertThat(visits.exceeded("n1", 1, 0, millis(75)))
+        .contains("n1 served 3 requests where the limit allows 2.");
+  }
+
+  /** Returns responses that complete at 10 ms, 20 ms, and so on. */
+  private static Visits visitsOfN1(int... statuses) {
+    return new Visits(
+        IntStream.range(0, statuses.length)
+            .mapToObj(i -> visit("n1", statuses[i], 10 * (i + 1)))
+            .toList());
   }
 
   private static Visits visits(Visit... visits) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.samples.demo.Outcome.Ending;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,17 +24,17 @@ class WindowTest {
   }
 
   @Test
-  void theGapIsTheLongestOfAnyOneCustomerAndFailuresDoNotEndIt() {
-    Window window =
-        Window.of(
-            List.of(
-                outcome(1, 0, 10, Ending.ANSWERED),
-                outcome(2, 0, 20, Ending.ANSWERED),
-                outcome(1, 15, 60, Ending.LOST),
-                outcome(2, 25, 70, Ending.ANSWERED),
-                outcome(1, 65, 110, Ending.REFUSED)));
+  void everyFailureExceptLoadSheddingIsALostRequest() {
+    Outcome shed =
+        new Outcome(
+            1, "n1", "catalog/find", null, 0, 1, Ending.FAILED, "MESH-OVERLOADED", "no", "");
+    Outcome slow = outcome(1, 0, 14_000, Ending.ANSWERED);
 
-    assertThat(window.longestGap(0)).isEqualTo(Duration.ofMillis(100));
+    assertThat(Window.of(List.of(shed, slow)).lostRequests()).isEmpty();
+    assertThat(Window.of(List.of(shed, outcome(1, 0, 1, Ending.LOST))).lostRequests())
+        .singleElement()
+        .asString()
+        .contains("1 LOST");
   }
 
   @Test
@@ -47,10 +46,10 @@ class WindowTest {
                 outcome(1, 1, 2, Ending.ANSWERED),
                 outcome(1, 2, 3, Ending.LOST)));
 
-    assertThat(window.failuresByCode()).isEqualTo(Map.of("LOST", 2L));
+    assertThat(window.failureCodes()).isEqualTo("2 LOST");
   }
 
-  private static Outcome outcome(int client, int startMillis, int endMillis, Ending ending) {
+  static Outcome outcome(int client, int startMillis, int endMillis, Ending ending) {
     return new Outcome(
         client,
         "n1",

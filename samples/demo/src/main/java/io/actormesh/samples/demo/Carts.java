@@ -1,0 +1,62 @@
+package io.actormesh.samples.demo;
+
+import io.actormesh.samples.demo.HttpConnection.Response;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Writes and reads carts, which are event-sourced keyed actors.
+ *
+ * @param ingress the node that receives the requests
+ */
+record Carts(DemoMesh mesh, Node ingress) {
+
+  private static final int COUNT = 5;
+
+  /** Puts an item into several carts whose actors run on a node, and returns their customers. */
+  List<String> fillOn(Node node) {
+    List<String> customers = new ArrayList<>();
+    AtomicInteger number = new AtomicInteger();
+    // Partitions move to a new node gradually, so it may have none at first.
+    mesh.await(
+        () -> {
+          for (int tries = 0; tries < COUNT * 4 && customers.size() < COUNT; tries++) {
+            String customer = "customer-" + number.incrementAndGet();
+            if (mesh.admin().holder(ingress, "carts", customer).equals(node.name())
+                && send(ShopRequest.putInCart(customer)).isPresent()) {
+              customers.add(customer);
+            }
+          }
+          return customers.size() == COUNT;
+        });
+    return customers;
+  }
+
+  /** Reads carts, waiting for their recovery, and describes those that have lost their item. */
+  List<String> findDamaged(List<String> customers) {
+    List<String> damaged = new ArrayList<>();
+    for (String customer : customers) {
+      Optional<String> cart = mesh.awaitResult(() -> send(ShopRequest.showCart(customer)));
+      if (cart.isEmpty()) {
+        damaged.add("The cart of " + customer + " did not become available again.");
+        break;
+      }
+      cart.filter(body -> Status.json(body).path("quantities").path("mug").asInt() != 2)
+          .ifPresent(body -> damaged.add("The cart of " + customer + " lost its item: " + body));
+    }
+    return damaged;
+  }
+
+  /** Returns the body of the response, or nothing if the request failed. */
+  private Optional<String> send(ShopRequest request) {
+    try (HttpConnection connection = HttpConnection.open(ingress.http(), ShopRequest.TIMEOUT)) {
+      Response response = connection.send(request.encode(ingress.http()));
+      return response.status() == 200 ? Optional.of(response.body()) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.actormesh.samples.demo;
+
+import java.time.Duration;
+import java.util.List;
+
+/** Measures latency while all nodes are running and no fault is injected. */
+final class SteadyScenario implements Scenario {
+
+  private static final Duration DURATION = Duration.ofSeconds(4);
+
+  private final String title;
+  private final String description;
+
+  SteadyScenario(String title, String description) {
+    this.title = title;
+    this.description = description;
+  }
+
+  @Override
+  public String title() {
+    return title;
+  }
+
+  @Override
+  public String description() {
+    return description;
+  }
+
+  @Override
+  public Result run(DemoMesh mesh) {
+    mesh.traffic().resume();
+    mesh.pause(DURATION);
+    Window window = mesh.traffic().pause();
+    return new Result(window.latency() + "; " + window.failed(), List.of(), List.of());
+  }
+}

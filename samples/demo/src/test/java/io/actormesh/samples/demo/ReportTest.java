@@ -1,0 +1,40 @@
+package io.actormesh.samples.demo;
+
+import static io.actormesh.samples.demo.WindowTest.outcome;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.samples.demo.Outcome.Ending;
+import io.actormesh.samples.demo.Scenario.Result;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReportTest {
+
+  private final Report report = new Report();
+
+  @Test
+  void slowResponsesAndTypedFailuresBreakNoGuarantee() {
+    Window all =
+        Window.of(List.of(outcome(1, 0, 40_000, Ending.ANSWERED), outcome(1, 0, 1, Ending.FAILED)));
+
+    assertThat(report.violations(all)).isEmpty();
+  }
+
+  @Test
+  void missingResponsesAndFailuresWithoutACodeAreViolations() {
+    Window all =
+        Window.of(List.of(outcome(1, 0, 1, Ending.UNTYPED), outcome(1, 0, 1, Ending.UNANSWERED)));
+
+    assertThat(report.violations(all))
+        .satisfiesExactly(
+            untyped -> assertThat(untyped).contains("1 request failed without an error code"),
+            unanswered -> assertThat(unanswered).contains("1 request got no response"));
+  }
+
+  @Test
+  void aViolationNamesItsStep() {
+    report.add("Drain", Result.aborted("n3 did not exit."));
+
+    assertThat(report.violations(Window.of(List.of()))).containsExactly("Drain: n3 did not exit.");
+  }
+}
