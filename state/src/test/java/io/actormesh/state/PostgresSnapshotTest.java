@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.RecoveryFailed;
 import org.apache.pekko.persistence.typed.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -170,7 +170,7 @@ class PostgresSnapshotTest {
     public SignalHandler<String> signalHandler() {
       return newSignalHandlerBuilder()
           .onSignal(RecoveryCompleted.instance(), recovered::complete)
-          .onSignal(PostStop.instance(), state -> recovered.complete(FAILED))
+          .onSignal(RecoveryFailed.class, (state, failed) -> recovered.complete(FAILED))
           .build();
     }
   }
