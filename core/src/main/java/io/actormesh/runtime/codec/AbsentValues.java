@@ -1,7 +1,10 @@
 package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.Shape;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,5 +53,21 @@ final class AbsentValues {
       return items.rawType() == Set.class ? Set.of() : List.of();
     }
     return shape instanceof Shape.Entries ? Map.of() : ZEROS.get(shape.rawType());
+  }
+
+  /** Returns the value of an absent field in a format. */
+  static @Nullable Object standIn(Shape shape, JacksonFormat format) {
+    if (shape instanceof Shape.Items items) {
+      return emptyItems(items.rawType() == Set.class, format);
+    }
+    boolean mutableMap = format == JacksonFormat.STORED && shape instanceof Shape.Entries;
+    return mutableMap ? new LinkedHashMap<>() : standIn(shape);
+  }
+
+  static Collection<Object> emptyItems(boolean unique, JacksonFormat format) {
+    if (format == JacksonFormat.STORED) {
+      return unique ? new LinkedHashSet<>() : new ArrayList<>();
+    }
+    return unique ? Set.of() : List.of();
   }
 }

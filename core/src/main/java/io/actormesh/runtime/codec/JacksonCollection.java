@@ -43,13 +43,16 @@ final class JacksonCollection extends JacksonValue {
   Object read(JsonParser in) throws IOException {
     expect(in, JsonToken.START_ARRAY, "an array");
     if (in.nextToken() == JsonToken.END_ARRAY) {
-      return unique ? Set.of() : List.of();
+      return AbsentValues.emptyItems(unique, dialect);
     }
     Collection<Object> items = unique ? new LinkedHashSet<>() : new ArrayList<>();
     int index = 0;
     do {
       readInto(items, in, index++);
     } while (in.nextToken() != JsonToken.END_ARRAY);
+    if (dialect == JacksonFormat.STORED) {
+      return items;
+    }
     return unique
         ? Collections.unmodifiableSet((Set<Object>) items)
         : Collections.unmodifiableList((List<Object>) items);

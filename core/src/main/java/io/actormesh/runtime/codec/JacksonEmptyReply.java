@@ -20,7 +20,7 @@ final class JacksonEmptyReply extends JacksonValue {
     if (!shape.rawType().isInstance(value)) {
       throw FieldProblem.unwritable("expected " + shape.rawType().getSimpleName());
     }
-    if (dialect == JacksonFormat.WIRE) {
+    if (dialect != JacksonFormat.JSON) {
       out.writeNull();
     } else {
       out.writeStartObject();

@@ -11,9 +11,9 @@ final class JacksonEnum extends JacksonValue {
   private final Shape.Constants shape;
   private final MapKeyText names;
 
-  JacksonEnum(Shape.Constants shape) {
+  JacksonEnum(Shape.Constants shape, JacksonFormat format) {
     this.shape = shape;
-    this.names = MapKeyText.of(shape);
+    this.names = MapKeyText.of(shape, format);
   }
 
   @Override

@@ -46,7 +46,7 @@ final class JacksonMap extends JacksonValue {
       readInto(entries, key, in);
     }
     expect(in, JsonToken.END_OBJECT, "a name");
-    return Collections.unmodifiableMap(entries);
+    return dialect == JacksonFormat.STORED ? entries : Collections.unmodifiableMap(entries);
   }
 
   private void readInto(Map<Object, Object> entries, String key, JsonParser in) {

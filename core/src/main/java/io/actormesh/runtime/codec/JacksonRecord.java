@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.util.Arrays;
@@ -34,6 +35,11 @@ final class JacksonRecord extends JacksonValue {
     for (int i = 0; i < components.length; i++) {
       names[i] = new SerializedString(components[i].name());
       positions.put(components[i].name(), i);
+      if (dialect == JacksonFormat.STORED) {
+        for (String former : FormerNames.ofComponent(shape.rawType(), components[i].name())) {
+          positions.putIfAbsent(former, i);
+        }
+      }
     }
   }
 
@@ -58,7 +64,7 @@ final class JacksonRecord extends JacksonValue {
   private void writeComponent(JsonGenerator out, int i, @Nullable Object value) throws IOException {
     // An empty collection is worth saying to a person, not to a node.
     boolean leftOut =
-        dialect == JacksonFormat.WIRE
+        dialect != JacksonFormat.JSON
             ? AbsentValues.isAbsent(value)
             : value == null || (values[i].takesNull() && AbsentValues.isAbsent(value));
     if (!leftOut && value != null) {
@@ -112,7 +118,7 @@ final class JacksonRecord extends JacksonValue {
         if (dialect == JacksonFormat.JSON && components[i].required()) {
           throw FieldProblem.unreadable("missing").in(components[i].name());
         }
-        read[i] = AbsentValues.standIn(components[i].shape());
+        read[i] = AbsentValues.standIn(components[i].shape(), dialect);
       }
     }
     return read;
@@ -156,7 +162,7 @@ final class JacksonRecord extends JacksonValue {
     if (refused) {
       throw FieldProblem.unreadable("null is not a value of it");
     }
-    return AbsentValues.standIn(held);
+    return AbsentValues.standIn(held, dialect);
   }
 
   private Object create(@Nullable Object[] settled) {

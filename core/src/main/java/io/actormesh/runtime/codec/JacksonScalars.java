@@ -88,15 +88,15 @@ final class JacksonScalars {
   }
 
   private static JacksonValue inText(Shape.Scalar scalar, JacksonFormat dialect) {
-    if (dialect == JacksonFormat.WIRE && scalar.rawType() == UUID.class) {
+    if (dialect != JacksonFormat.JSON && scalar.rawType() == UUID.class) {
       return new Simple(
           (out, v) -> out.writeBinary(BinaryForms.bytesOf((UUID) v)),
           in -> BinaryForms.uuidOf(readBytes(in)));
     }
-    if (dialect == JacksonFormat.WIRE && scalar.rawType() == Instant.class) {
+    if (dialect != JacksonFormat.JSON && scalar.rawType() == Instant.class) {
       return seconds((out, v) -> write(out, (Instant) v), BinaryForms::instantOf);
     }
-    if (dialect == JacksonFormat.WIRE && scalar.rawType() == Duration.class) {
+    if (dialect != JacksonFormat.JSON && scalar.rawType() == Duration.class) {
       return seconds((out, v) -> write(out, (Duration) v), BinaryForms::durationOf);
     }
     if (scalar.rawType() == String.class) {
@@ -183,13 +183,13 @@ final class JacksonScalars {
   private static Object readFloat(JsonParser in, JacksonFormat dialect) throws IOException {
     requireNumber(in, "float");
     float value = in.getFloatValue();
-    return dialect == JacksonFormat.WIRE || Float.isFinite(value) ? value : outOfRange("float");
+    return dialect != JacksonFormat.JSON || Float.isFinite(value) ? value : outOfRange("float");
   }
 
   private static Object readDouble(JsonParser in, JacksonFormat dialect) throws IOException {
     requireNumber(in, "double");
     double value = in.getDoubleValue();
-    return dialect == JacksonFormat.WIRE || Double.isFinite(value) ? value : outOfRange("double");
+    return dialect != JacksonFormat.JSON || Double.isFinite(value) ? value : outOfRange("double");
   }
 
   private static Object outOfRange(String name) {

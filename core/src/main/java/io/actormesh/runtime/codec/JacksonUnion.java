@@ -3,6 +3,7 @@ package io.actormesh.runtime.codec;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.UnionShape;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,10 +26,15 @@ final class JacksonUnion extends JacksonValue {
   }
 
   /** Called once, before the value is used: a record may hold its own interface. */
-  void complete(List<JacksonRecord> members) {
+  void complete(List<JacksonRecord> members, JacksonFormat format) {
     for (int i = 0; i < members.size(); i++) {
       UnionShape.Member member = shape.members().get(i);
       byName.put(member.name(), members.get(i));
+      if (format == JacksonFormat.STORED) {
+        for (String former : FormerNames.ofType(member.shape().rawType())) {
+          byName.putIfAbsent(former, members.get(i));
+        }
+      }
       byClass.put(member.shape().rawType(), new Named(member.name(), members.get(i)));
     }
   }

@@ -21,7 +21,7 @@ final class JacksonValues {
       return JacksonScalars.of(scalar, dialect);
     }
     if (shape instanceof Shape.Constants constants) {
-      return new JacksonEnum(constants);
+      return new JacksonEnum(constants, dialect);
     }
     if (shape instanceof Shape.Maybe maybe) {
       return new JacksonOptional(of(maybe.value()));
@@ -30,7 +30,7 @@ final class JacksonValues {
       return new JacksonCollection(items, of(items.element()), dialect);
     }
     if (shape instanceof Shape.Entries entries) {
-      return new JacksonMap(MapKeyText.of(entries.key()), of(entries.value()), dialect);
+      return new JacksonMap(MapKeyText.of(entries.key(), dialect), of(entries.value()), dialect);
     }
     if (shape instanceof UnionShape union) {
       return union(union);
@@ -58,7 +58,8 @@ final class JacksonValues {
     }
     JacksonUnion value = new JacksonUnion(shape);
     built.put(shape, value);
-    value.complete(shape.members().stream().map(member -> record(member.shape())).toList());
+    value.complete(
+        shape.members().stream().map(member -> record(member.shape())).toList(), dialect);
     return value;
   }
 }

@@ -226,7 +226,7 @@ public final class JsonMessages {
     return new JsonProblem("$" + problem.path(), problem.problem());
   }
 
-  private static byte[] write(JacksonValue type, Object value) {
+  static byte[] write(JacksonValue type, Object value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator out = StrictJson.FACTORY.createGenerator(bytes)) {
       out.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);

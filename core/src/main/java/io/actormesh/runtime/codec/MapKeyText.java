@@ -1,5 +1,6 @@
 package io.actormesh.runtime.codec;
 
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
 import java.util.Locale;
@@ -23,6 +24,15 @@ interface MapKeyText {
         : new Scalar((Shape.Scalar) key);
   }
 
+  /** Returns a reader that also accepts the former names of constants if the format is stored. */
+  static MapKeyText of(Shape key, JacksonFormat format) {
+    MapKeyText text = of(key);
+    if (format == JacksonFormat.STORED && text instanceof Constants constants) {
+      constants.addFormerNames();
+    }
+    return text;
+  }
+
   static String write(Object key) {
     if (key instanceof Enum<?> constant) {
       return constant.name();
@@ -38,6 +48,12 @@ interface MapKeyText {
     Constants(Shape.Constants shape) {
       this.shape = shape;
       shape.constants().forEach(constant -> byName.put(constant.name(), constant));
+    }
+
+    private void addFormerNames() {
+      for (Enum<?> constant : shape.constants()) {
+        FormerNames.ofConstant(constant).forEach(name -> byName.putIfAbsent(name, constant));
+      }
     }
 
     @Override

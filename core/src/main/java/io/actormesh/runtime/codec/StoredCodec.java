@@ -5,17 +5,20 @@ import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import io.actormesh.runtime.contract.Shape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Values of one shape as bytes that outlive the release: as messages look between nodes, in CBOR.
  */
 public final class StoredCodec {
 
+  private final Shape shape;
   private final JacksonValue value;
 
   /** A codec for values of that shape. */
   public StoredCodec(Shape shape) {
-    this.value = new JacksonValues(JacksonFormat.WIRE).of(shape);
+    this.shape = shape;
+    this.value = new JacksonValues(JacksonFormat.STORED).of(shape);
   }
 
   /**
@@ -47,5 +50,15 @@ public final class StoredCodec {
     } catch (IOException | RuntimeException thrown) {
       throw FieldProblem.whileReading(thrown).toCodecException();
     }
+  }
+
+  /**
+   * Returns a value as JSON, in the form that HTTP clients see.
+   *
+   * @throws CodecException if it cannot be written
+   */
+  public String toJson(Object stored) {
+    byte[] json = JsonMessages.write(new JacksonValues(JacksonFormat.JSON).of(shape), stored);
+    return new String(json, StandardCharsets.UTF_8);
   }
 }

@@ -2,39 +2,46 @@ package io.actormesh.runtime.state;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.StoredType;
 import java.io.NotSerializableException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
 /**
- * Events and states as Pekko Persistence stores them. A value's manifest is {@code 1/cart/event}:
- * the format's version, the service, and the type as it was declared. No class is ever looked up by
- * what a database holds. Thread-safe.
+ * Serializes events and states for Pekko Persistence. A manifest such as {@code 1/cart/event}
+ * consists of the format version, the service and the declared type. No class is ever looked up by
+ * a name from the database. Thread-safe.
  */
 public final class StateSerializer extends SerializerWithStringManifest {
 
-  /** The first and present version of the format: CBOR as between nodes. */
+  /** Pekko stores this id with each value, so it must never change. */
+  public static final int IDENTIFIER = 7_355_026;
+
+  /** The first and current format version: CBOR, as between nodes. */
   private static final String VERSION = "1/";
 
-  /** Pekko stores it with each value: it must never change. */
-  private static final int IDENTIFIER = 7_355_026;
-
-  private record Stored(String manifest, Class<?> type, StoredCodec codec) {}
+  private record Stored(String manifest, String service, Class<?> type, StoredCodec codec) {}
 
   private final Map<String, Stored> byManifest = new TreeMap<>();
-  private final Map<Class<?>, Stored> byClass = new ConcurrentHashMap<>();
+  private final Map<String, Stored> byFormerManifest = new HashMap<>();
 
-  /** A serializer of values of these types. */
+  /** Several services can store the same class. */
+  private final Map<Class<?>, List<Stored>> byClass = new ConcurrentHashMap<>();
+
+  /** Creates a serializer for values of these types. */
   public StateSerializer(List<StoredType> types) {
     for (StoredType type : types) {
+      Class<?> raw = type.shape().rawType();
       String manifest = VERSION + type.service() + "/" + type.name();
-      byManifest.put(
-          manifest, new Stored(manifest, type.shape().rawType(), new StoredCodec(type.shape())));
+      Stored stored = new Stored(manifest, type.service(), raw, new StoredCodec(type.shape()));
+      byManifest.put(manifest, stored);
+      FormerNames.qualified(type.service(), raw)
+          .forEach(name -> byFormerManifest.put(VERSION + name, stored));
     }
   }
 
@@ -60,34 +67,55 @@ public final class StateSerializer extends SerializerWithStringManifest {
   }
 
   private Stored stored(Object value) {
-    return byClass.computeIfAbsent(value.getClass(), this::find);
+    List<Stored> candidates = byClass.computeIfAbsent(value.getClass(), this::find);
+    if (candidates.size() > 1) {
+      String service = StoringService.current();
+      for (Stored candidate : candidates) {
+        if (candidate.service().equals(service)) {
+          return candidate;
+        }
+      }
+    }
+    return candidates.get(0);
   }
 
-  private Stored find(Class<?> type) {
-    Optional<Stored> found =
-        byManifest.values().stream().filter(each -> each.type().isAssignableFrom(type)).findFirst();
-    return found.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                type.getName()
-                    + " is no stored type: name it in Placement.keyed(...).storing(...)"));
+  private List<Stored> find(Class<?> type) {
+    List<Stored> found =
+        byManifest.values().stream().filter(each -> each.type().isAssignableFrom(type)).toList();
+    if (found.isEmpty()) {
+      throw new IllegalArgumentException(
+          type.getName() + " is not a stored type. Add it to Placement.keyed(...).storing(...)");
+    }
+    return found;
   }
 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
-    Stored stored = byManifest.get(manifest);
-    if (stored == null) {
-      throw new NotSerializableException(
-          "What is stored as '"
-              + manifest
-              + "' is of no type that this release stores: "
-              + byManifest.keySet());
-    }
     try {
-      return stored.codec().decode(bytes);
+      return codec(manifest).decode(bytes);
     } catch (CodecException unreadable) {
       throw new NotSerializableException(
-          "What is stored as '" + manifest + "' cannot be read: " + unreadable.getMessage());
+          "Cannot read a value stored as '" + manifest + "': " + unreadable.getMessage());
     }
+  }
+
+  /** Converts a stored value to JSON. */
+  public String toJson(byte[] bytes, String manifest) throws NotSerializableException {
+    return codec(manifest).toJson(fromBinary(bytes, manifest));
+  }
+
+  private StoredCodec codec(String manifest) throws NotSerializableException {
+    Stored stored = byManifest.getOrDefault(manifest, byFormerManifest.get(manifest));
+    if (stored == null) {
+      throw new NotSerializableException(
+          "Unknown stored type '"
+              + manifest
+              + "' (expected: one of "
+              + byManifest.keySet()
+              + "). If the type or its service was renamed, annotate the type with @FormerName(\""
+              + manifest.substring(manifest.indexOf('/') + 1)
+              + "\")");
+    }
+    return stored.codec();
   }
 }

@@ -1,0 +1,30 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Other names under which a type, record component or enum constant may have been stored in events,
+ * snapshots, durable state and reminders. Values are read under any of these names, and written
+ * under the current one.
+ *
+ * <pre>{@code
+ * @FormerName("Paid")
+ * record Deposited(@FormerName("amount") long cents) implements Event {}
+ * }</pre>
+ *
+ * <p>On a type that is listed in {@code storing(...)}, a name can include the service that stored
+ * it, as in {@code "archive/Person"}. The annotation does not affect messages between nodes or
+ * HTTP.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
+public @interface FormerName {
+
+  /** Returns the former names, as they were written in Java. */
+  String[] value();
+}

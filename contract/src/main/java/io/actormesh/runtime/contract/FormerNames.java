@@ -1,0 +1,44 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.reflect.AnnotatedElement;
+import java.util.Arrays;
+import java.util.List;
+
+/** Reads {@link FormerName} annotations, and returns the names in their stored form. */
+public final class FormerNames {
+
+  private FormerNames() {}
+
+  /** Returns the former names of a type, in kebab case. */
+  public static List<String> ofType(Class<?> type) {
+    return of(type).stream().map(WireNames::kebab).toList();
+  }
+
+  /** Returns the former names of a record's component. */
+  public static List<String> ofComponent(Class<?> record, String component) {
+    return Arrays.stream(record.getRecordComponents())
+        .filter(each -> each.getName().equals(component))
+        .flatMap(each -> of(each).stream())
+        .toList();
+  }
+
+  /** Returns the former names of an enum constant. */
+  public static List<String> ofConstant(Enum<?> constant) {
+    return Arrays.stream(constant.getDeclaringClass().getFields())
+        .filter(field -> field.getName().equals(constant.name()))
+        .flatMap(field -> of(field).stream())
+        .toList();
+  }
+
+  /** Returns the former names of a stored type or reminder, each as {@code service/name}. */
+  public static List<String> qualified(String service, Class<?> type) {
+    return ofType(type).stream()
+        .map(name -> name.contains("/") ? name : service + "/" + name)
+        .toList();
+  }
+
+  private static List<String> of(AnnotatedElement element) {
+    FormerName former = element.getAnnotation(FormerName.class);
+    return former == null ? List.of() : List.of(former.value());
+  }
+}

@@ -1,0 +1,74 @@
+package io.actormesh.runtime.state;
+
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the {@link StateSerializer} for which service it serializes a value. Pekko passes a
+ * serializer only the value, which is ambiguous if several services store the same class.
+ */
+public final class StoringService {
+
+  private static final String PREFIX = "actormesh-";
+
+  private static final ThreadLocal<@Nullable ActorPath> ACTOR = new ThreadLocal<>();
+
+  private StoringService() {}
+
+  /** Returns the name of the system actor that supervises the actors of a service. */
+  public static String supervisorName(String service, long uniqueNumber) {
+    return PREFIX + service + "-" + uniqueNumber;
+  }
+
+  /** Runs a task that serializes the values of an actor on the current thread. */
+  public static <T> T of(ActorPath actor, Supplier<T> task) {
+    ActorPath before = ACTOR.get();
+    ACTOR.set(actor);
+    try {
+      return task.get();
+    } finally {
+      ACTOR.set(before);
+    }
+  }
+
+  /**
+   * Wraps a behavior that may serialize on its own thread, as {@code DurableStateBehavior} does.
+   * The journal and the snapshot store know the actor from the sender of their messages.
+   */
+  public static <C> Behavior<C> marking(Behavior<C> behavior) {
+    return Behaviors.<Object, C>intercept(Marker::new, behavior).narrow();
+  }
+
+  private static final class Marker<C> extends BehaviorInterceptor<Object, C> {
+
+    Marker() {
+      super(Object.class);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
+    public Behavior<C> aroundReceive(
+        TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+      return of(context.asJava().getSelf().path(), () -> target.apply(context, (C) message));
+    }
+  }
+
+  /** Returns the service of the actor, or an empty string if it belongs to none. */
+  static String current() {
+    ActorPath actor = ACTOR.get();
+    if (actor == null) {
+      return "";
+    }
+    // The path of a key's actor is /system/<supervisor>/<instance>/<key>.
+    String supervisor = actor.parent().parent().name();
+    int end = supervisor.lastIndexOf('-');
+    return supervisor.startsWith(PREFIX) && end > PREFIX.length()
+        ? supervisor.substring(PREFIX.length(), end)
+        : "";
+  }
+}
