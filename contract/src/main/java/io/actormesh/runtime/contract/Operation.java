@@ -119,6 +119,11 @@ public final class Operation<C> {
     return settings.idempotent();
   }
 
+  /** Returns whether the operation is hidden from HTTP clients. */
+  public boolean internal() {
+    return settings.internal();
+  }
+
   /** How long a call of it may take, if the contract says so. */
   public Optional<Duration> deadline() {
     return Optional.ofNullable(settings.deadline());

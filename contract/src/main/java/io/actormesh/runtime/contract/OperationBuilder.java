@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperationBuilder {
   private @Nullable String name;
   private boolean idempotent;
+  private boolean internal;
   private @Nullable Duration deadline;
   private @Nullable Priority priority;
 
@@ -35,6 +36,16 @@ public final class OperationBuilder {
   @CanIgnoreReturnValue
   public OperationBuilder idempotent() {
     idempotent = true;
+    return this;
+  }
+
+  /**
+   * Hides the operation from HTTP clients: it gets no route and is not listed in OpenAPI. Services
+   * and reminders can still call it. Use it for messages such as a reminder's {@code Expire}.
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder internal() {
+    internal = true;
     return this;
   }
 
@@ -68,6 +79,6 @@ public final class OperationBuilder {
           "deadline " + deadline + " is not positive",
           "give a longer one");
     }
-    return new OperationSettings(chosen, idempotent, deadline, priority);
+    return new OperationSettings(chosen, idempotent, internal, deadline, priority);
   }
 }

@@ -6,4 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings that a contract gives an operation, beyond its record. */
 record OperationSettings(
-    String name, boolean idempotent, @Nullable Duration deadline, @Nullable Priority priority) {}
+    String name,
+    boolean idempotent,
+    boolean internal,
+    @Nullable Duration deadline,
+    @Nullable Priority priority) {}

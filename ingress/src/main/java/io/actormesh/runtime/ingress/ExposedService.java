@@ -48,7 +48,9 @@ public final class ExposedService<C> {
     RouteFindings findings = new RouteFindings();
     List<Route<C>> routes = new ArrayList<>();
     for (Operation<C> operation : contract.operations()) {
-      routes.add(conventional(contract, operation));
+      if (!operation.internal()) {
+        routes.add(conventional(contract, operation));
+      }
     }
     RouteBuilder<C> builder = new RouteBuilder<>(contract, findings);
     declared.declare(builder);

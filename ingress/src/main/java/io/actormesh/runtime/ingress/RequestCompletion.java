@@ -176,6 +176,9 @@ public final class RequestCompletion {
     ProblemDetails problem = known(exchange, cause);
     if (exchange.route != null) {
       problem = problem.target(exchange.route);
+      if (!exchange.route.operation().idempotent()) {
+        problem = problem.withoutRetryInvitation();
+      }
     }
     if (exchange.record != null) {
       exchange.record.failed(problem);
@@ -219,7 +222,7 @@ public final class RequestCompletion {
 
   private static Outcome outcome(ProblemDetails problem) {
     return switch (problem.status()) {
-      case 503, 504 -> Outcome.DROPPED;
+      case 503, 504, ProblemDetails.WRITE_FAILED -> Outcome.DROPPED;
       default -> problem.started() == Started.YES ? Outcome.SUCCESS : Outcome.IGNORED;
     };
   }

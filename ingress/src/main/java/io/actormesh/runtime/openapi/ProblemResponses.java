@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -47,6 +48,9 @@ final class ProblemResponses {
         byStatus.computeIfAbsent(code.httpStatus(), s -> new ArrayList<>()).add(code);
       }
     }
+    if (!route.operation().idempotent()) {
+      byStatus.put(ProblemDetails.WRITE_FAILED, List.of(FailureCode.STATE_UNAVAILABLE));
+    }
     byStatus.forEach((status, codes) -> responses.set(status.toString(), response(status, codes)));
   }
 
@@ -75,7 +79,7 @@ final class ProblemResponses {
   private ObjectNode response(int status, List<FailureCode> codes) {
     Set<String> names = new TreeSet<>();
     codes.forEach(code -> names.add(code.code()));
-    ObjectNode made = response(codes, names);
+    ObjectNode made = response(status, codes, names);
     for (int number = 1; ; number++) {
       String name = "Problem" + status + (number == 1 ? "" : "-" + number);
       if (used.computeIfAbsent(name, n -> made).equals(made)) {
@@ -84,21 +88,21 @@ final class ProblemResponses {
     }
   }
 
-  private static ObjectNode response(List<FailureCode> codes, Set<String> names) {
+  private static ObjectNode response(int status, List<FailureCode> codes, Set<String> names) {
     StringBuilder text = new StringBuilder();
     codes.forEach(
         code ->
             text.append("- ").append(code.code()).append(": ").append(code.meaning()).append('\n'));
     ObjectNode response = JsonTrees.object("description", text.toString().strip());
     ObjectNode headers = OpenApiHeaders.responses();
-    if (codes.get(0).httpStatus() == 503 || codes.get(0).httpStatus() == 429) {
+    if (status == 503 || status == 429) {
       headers.set("Retry-After", JsonTrees.ref("headers", "Retry-After"));
     }
     response.set("headers", headers);
     ObjectNode media = JsonTrees.object();
     // Nothing else beside the name: generators of clients would make a class for each status.
     media.set("schema", JsonTrees.ref("schemas", SCHEMA));
-    media.set("example", example(codes.get(0)));
+    media.set("example", example(codes.get(0)).put("status", status));
     response.set("content", JsonTrees.object().set(MEDIA, media));
     response.set("x-codes", JsonTrees.array(names));
     return response;

@@ -122,10 +122,12 @@ class IngressProblemsTest {
 
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
-    assertThat(response.statusCode()).isEqualTo(code.httpStatus());
+    // A write may have been committed, so the status must not ask the client to repeat it.
+    int status = code == FailureCode.STATE_UNAVAILABLE ? 507 : code.httpStatus();
+    assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains("\"code\":\"" + code.code() + "\"");
     assertThat(response.headers().firstValue("retry-after").isPresent())
-        .isEqualTo(code.httpStatus() == 503 || code.httpStatus() == 429);
+        .isEqualTo(status == 503 || status == 429);
   }
 
   @Test

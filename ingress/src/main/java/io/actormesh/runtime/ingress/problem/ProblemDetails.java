@@ -41,6 +41,9 @@ public record ProblemDetails(
     @Nullable String allow,
     @Nullable LimitReached limit) {
 
+  /** The status of a write that failed and may have been committed: Insufficient Storage. */
+  public static final int WRITE_FAILED = 507;
+
   /** A problem of the ingress itself: nothing was called. */
   public static ProblemDetails of(FailureCode code, String detail) {
     return new Parts(code, detail).problem();
@@ -98,6 +101,23 @@ public record ProblemDetails(
 
   public ProblemDetails retryAfter(Duration hint) {
     return with(parts -> parts.retryAfter = hint);
+  }
+
+  /**
+   * Returns this problem without the statuses and the header that ask a client to repeat the
+   * request, if the request may have had an effect.
+   */
+  public ProblemDetails withoutRetryInvitation() {
+    if (started == Started.NO) {
+      return this;
+    }
+    return with(
+        parts -> {
+          parts.retryAfter = null;
+          if (status == 503 || status == 429) {
+            parts.status = code == FailureCode.STATE_UNAVAILABLE ? WRITE_FAILED : 500;
+          }
+        });
   }
 
   public ProblemDetails allow(String methods) {

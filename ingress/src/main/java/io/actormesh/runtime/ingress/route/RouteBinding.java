@@ -45,6 +45,10 @@ public final class RouteBinding<C> {
               + contract.operations().stream()
                   .map(o -> o.messageType().getSimpleName())
                   .collect(Collectors.joining(", ")));
+    } else if (operation.get().internal()) {
+      findings.add(
+          message.getSimpleName() + " is an internal operation, which cannot have a route",
+          "remove the route, or remove internal() from the contract");
     }
     return operation;
   }

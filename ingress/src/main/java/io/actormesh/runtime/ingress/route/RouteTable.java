@@ -162,6 +162,7 @@ public final class RouteTable {
           FailureCode.NOT_FOUND,
           "The path names a service and no operation. There are: "
               + service.contract().operations().stream()
+                  .filter(operation -> !operation.internal())
                   .map(operation -> "POST /" + segments.get(0) + "/" + operation.name())
                   .collect(Collectors.joining(", "))
               + ".");
@@ -170,7 +171,11 @@ public final class RouteTable {
       return ProblemDetails.of(
           FailureCode.NOT_FOUND, "No route matches " + method.name() + " " + path + ".");
     }
-    List<String> operations = service.contract().operations().stream().map(o -> o.name()).toList();
+    List<String> operations =
+        service.contract().operations().stream()
+            .filter(o -> !o.internal())
+            .map(o -> o.name())
+            .toList();
     return ProblemDetails.of(
             FailureCode.UNKNOWN_OPERATION,
             "The operations are " + String.join(", ", operations) + ".")

@@ -26,6 +26,7 @@ public final class Carts {
       ServiceContract.builder("carts", Command.class)
           .operation(Show.class, OperationBuilder::idempotent)
           .operation(Put.class, OperationBuilder::idempotent)
+          .operation(Expire.class, OperationBuilder::internal)
           .build();
 
   public sealed interface Command {}
