@@ -1,5 +1,6 @@
 package io.actormesh.runtime.call;
 
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +13,30 @@ public final class AmbientContext {
 
   private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
 
+  private static final ThreadLocal<@Nullable BooleanSupplier> HIDDEN = new ThreadLocal<>();
+
   private AmbientContext() {}
 
   /** The context of the call being processed on this thread, or null outside of a receive. */
   public static @Nullable CallContext current() {
-    return CURRENT.get();
+    CallContext context = CURRENT.get();
+    if (context == null) {
+      return null;
+    }
+    BooleanSupplier hidden = HIDDEN.get();
+    return hidden != null && hidden.getAsBoolean() ? null : context;
+  }
+
+  /**
+   * Makes {@link #current} return null on this thread whenever a condition holds.
+   *
+   * @param condition null to never hide the context
+   * @return the previous condition, to be restored in a finally block
+   */
+  public static @Nullable BooleanSupplier hideWhile(@Nullable BooleanSupplier condition) {
+    BooleanSupplier before = HIDDEN.get();
+    HIDDEN.set(condition);
+    return before;
   }
 
   /** Enters a call, or none; hand the returned value to {@link #leave} in a finally block. */

@@ -14,6 +14,7 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.runtime.telemetry.ServedFigures;
 import io.actormesh.runtime.tracing.Tracing;
 import java.time.Duration;
@@ -182,8 +183,9 @@ public final class Host implements InboundHandler, AutoCloseable {
   private static <C> Function<Instance<C>, Behavior<RunToken>> plain(
       Supplier<Behavior<C>> behavior) {
     return instance ->
-        Behaviors.intercept(
-            () -> new CallInterceptor<>(instance), Behaviors.setup(own -> behavior.get()));
+        Behaviors.<Object, C>intercept(
+                () -> new CallInterceptor<>(instance), Behaviors.setup(own -> behavior.get()))
+            .narrow();
   }
 
   private <C> CompletionStage<HostedService> host(
@@ -364,6 +366,14 @@ public final class Host implements InboundHandler, AutoCloseable {
   /** A new cache, so that what was resolved before the change cannot stay in it. */
   private void forgetRoutes() {
     routes = new OperationRouteCache(this::resolve);
+  }
+
+  /** Returns the statistics of the services that have tried to recover a persistent actor. */
+  public List<PersistenceStats.Snapshot> persistenceStats() {
+    return services.values().stream()
+        .map(served -> served.frame().persistence().snapshot())
+        .filter(stats -> stats.recoveries().succeeded() + stats.recoveries().failed() > 0)
+        .toList();
   }
 
   private boolean sweep(long now) {

@@ -386,7 +386,7 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
     }
   }
 
-  /** A one-way call has returned from receive. */
+  /** Finishes a one-way call: the behavior has returned, and has stored what it persisted. */
   void ran() {
     if (STATE.compareAndSet(this, CallState.STARTED, CallState.ANSWERED)) {
       instance.observer().answered(served(), false);

@@ -15,6 +15,7 @@ import io.actormesh.runtime.policy.CallerWeights;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
@@ -83,6 +84,10 @@ final class Instance<C> {
 
   String service() {
     return service.name();
+  }
+
+  PersistenceStats persistence() {
+    return service.persistence();
   }
 
   long nowNanos() {
@@ -210,9 +215,13 @@ final class Instance<C> {
   // --- running: the actor's thread
   // -------------------------------------------------------------------
 
-  /** A token was taken from the mailbox: the next call to run, started, if there is one. */
-  @Nullable HostedCall<C> claim() {
+  /** Records that the actor has taken a token from its mailbox. */
+  void tokenUsed() {
     tokens.used();
+  }
+
+  /** Starts and returns the next call, if one can run. */
+  @Nullable HostedCall<C> claim() {
     if (!tokens.mayBegin()) {
       handBack(RefusalMessages.withoutRight(service.name()));
       return null;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host;
 
+import io.actormesh.runtime.link.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyActor<C> {
 
   /**
-   * How long after a one-way message an actor is not stopped. Nothing tells that it is done with
-   * one: a persistent actor puts it aside while it stores the event of another.
+   * The grace period after a one-way message, during which the actor is not stopped. It is for
+   * behaviors that stash the message themselves, which the host cannot observe.
    */
   private static final long SETTLING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -27,6 +28,9 @@ final class KeyActor<C> {
   /** Null between two of them. */
   @Nullable ActorRef<Delivery<C>> actor;
 
+  /** The interceptor of the current or most recent actor. */
+  @Nullable KeyInterceptor<C> interceptor;
+
   boolean stopping;
   long bornNanos;
   long usedNanos;
@@ -36,14 +40,22 @@ final class KeyActor<C> {
   RestartBackoff backoff = RestartBackoff.NONE;
 
   long notBeforeNanos;
-  @Nullable Throwable failure;
+
+  /** The answer to new calls until {@link #notBeforeNanos}, or null if they wait instead. */
+  @Nullable Refusal rejection;
 
   KeyActor(String key, int partition, CallsByKey<KeyActor<C>, Delivery<C>> calls, long nowNanos) {
     this.calls = calls;
     this.key = key;
     this.partition = partition;
     this.usedNanos = nowNanos;
+    this.notBeforeNanos = nowNanos;
     this.oneWayNanos = nowNanos - SETTLING_NANOS;
+  }
+
+  /** Returns whether the last actor has failed and the next one may not start yet. */
+  boolean backingOff(long nowNanos) {
+    return actor == null && nowNanos - notBeforeNanos < 0;
   }
 
   /** Whether it has as many calls as it may. */

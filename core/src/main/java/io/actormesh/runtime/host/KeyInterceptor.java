@@ -1,56 +1,115 @@
 package io.actormesh.runtime.host;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.tracing.MeshSpan;
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter;
+import java.util.ArrayDeque;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the behavior of a key to the calls that are delivered to it, each with its own context.
- * Everything else in the mailbox passes by untouched, as in {@link CallInterceptor}.
+ * Runs calls in the actor of a key. Each call arrives as a {@link Delivery}. A deferred delivery
+ * has not begun, so {@link KeyedActors} passes it to the key's next actor if this one stops.
  */
-final class KeyInterceptor<C> extends BehaviorInterceptor<Delivery<C>, C> {
+final class KeyInterceptor<C> extends ServiceInterceptor<C> {
 
-  @SuppressWarnings("unchecked") // a class literal knows no type arguments
-  KeyInterceptor() {
-    super((Class<Delivery<C>>) (Class<?>) Delivery.class);
+  private final String key;
+
+  /** Null while it would be empty, because a node can have a million idle actors. */
+  private @Nullable ArrayDeque<Delivery<C>> deferred;
+
+  KeyInterceptor(Instance<C> instance, String key) {
+    super(instance);
+    this.key = key;
   }
 
   @Override
-  public Behavior<C> aroundReceive(
-      TypedActorContext<Delivery<C>> context, Delivery<C> delivery, ReceiveTarget<C> target) {
+  boolean isCall(Object message) {
+    return message instanceof Delivery<?>;
+  }
+
+  @Override
+  Behavior<C> runCall(Object message, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    Delivery<C> delivery = cast(message);
     HostedCall<C> call = delivery.call();
-    if (call.ended()) {
-      // Its caller has given up while it waited.
-      call.forget(Limiter.Outcome.DROPPED);
+    if (dropIfEnded(delivery)) {
       return Behaviors.same();
     }
     if (!call.rightful()) {
-      call.fail(RefusalMessages.withoutRight(call.context().service()), Limiter.Outcome.IGNORED);
+      call.fail(RefusalMessages.withoutRight(instance.service()), Limiter.Outcome.IGNORED);
       return Behaviors.same();
     }
     delivery.begin();
-    MeshSpan span = call.span();
-    return span == null
-        ? apply(delivery, context, target)
-        : span.current(() -> apply(delivery, context, target));
-  }
-
-  private Behavior<C> apply(
-      Delivery<C> delivery, TypedActorContext<Delivery<C>> context, ReceiveTarget<C> target) {
-    HostedCall<C> call = delivery.call();
-    CallContext before = AmbientContext.enter(call.context());
     try {
-      Behavior<C> next = target.apply(context, delivery.message());
-      CallInterceptor.returned(call, next);
-      return next;
+      return run(call, delivery.message(), context, target);
     } finally {
-      AmbientContext.leave(before);
       delivery.returned();
     }
+  }
+
+  @Override
+  void defer(Object message) {
+    if (deferred == null) {
+      deferred = new ArrayDeque<>(2);
+    }
+    // Expired calls stop counting against keyed.calls-per-key, so they must not pile up here.
+    while (!deferred.isEmpty() && dropIfEnded(deferred.getFirst())) {
+      deferred.removeFirst();
+    }
+    deferred.addLast(cast(message));
+  }
+
+  @Override
+  boolean hasDeferred() {
+    return deferred != null;
+  }
+
+  @Override
+  Behavior<C> runDeferred(TypedActorContext<?> context, ReceiveTarget<C> target) {
+    ArrayDeque<Delivery<C>> waiting = requireNonNull(deferred);
+    Delivery<C> oldest = waiting.removeFirst();
+    if (waiting.isEmpty()) {
+      deferred = null;
+    }
+    return runCall(oldest, context, target);
+  }
+
+  @Override
+  void rejectDeferred(Refusal refusal) {
+    if (deferred == null) {
+      return;
+    }
+    for (Delivery<C> delivery : deferred) {
+      if (!delivery.call().promised()) {
+        delivery.fail(refusal);
+      }
+    }
+    deferred.removeIf(KeyInterceptor::dropIfEnded);
+    if (deferred.isEmpty()) {
+      deferred = null;
+    }
+  }
+
+  @Override
+  String describe() {
+    return instance.service() + " " + key;
+  }
+
+  /** Releases the permit of a call whose caller has stopped waiting, and returns whether it has. */
+  private static boolean dropIfEnded(Delivery<?> delivery) {
+    HostedCall<?> call = delivery.call();
+    boolean ended = call.ended();
+    if (ended) {
+      call.forget(Limiter.Outcome.DROPPED);
+    }
+    return ended;
+  }
+
+  @SuppressWarnings("unchecked") // Only KeyedActors<C> sends deliveries to this actor.
+  private Delivery<C> cast(Object message) {
+    return (Delivery<C>) message;
   }
 }

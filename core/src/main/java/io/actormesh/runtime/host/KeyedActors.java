@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyedActors<C> {
 
   /** What it is told. */
-  sealed interface Message permits RunToken, StopUnused, Release, Look, Retry, TakeEarly {}
+  sealed interface Message
+      permits RunToken, StopUnused, Release, Suspend, Resume, Look, Retry, TakeEarly {}
 
   /**
    * Stop the actors of a partition that have not been used lately; their keys are still served.
@@ -52,9 +55,20 @@ final class KeyedActors<C> {
   record Release(int partition, Duration patience, CompletableFuture<Done> released)
       implements Message {}
 
+  /**
+   * Stops the actor of a key, and keeps the key's new calls waiting until {@link Resume}.
+   *
+   * @param stopped completed when the key has no actor
+   */
+  record Suspend(String key, CompletableFuture<Done> stopped) implements Message {}
+
+  /** Ends a {@link Suspend}. */
+  record Resume(String key) implements Message {}
+
   private enum Look implements Message {
     AT_IDLE,
-    AT_RELEASED
+    AT_RELEASED,
+    AT_SUSPENDED
   }
 
   /** The next actor of a key that has failed may start. */
@@ -85,6 +99,7 @@ final class KeyedActors<C> {
   private final ActorsByPartition<C> byPartition = new ActorsByPartition<>(this::stop);
   private final CallsByKey<KeyActor<C>, Delivery<C>> calls = new CallsByKey<>(KeyActor::settle);
   private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
+  private final KeySuspensions<C> suspensions = new KeySuspensions<>();
   private final EarlyCalls<Early<C>> early;
   private final IdleActors<C> idle;
 
@@ -128,11 +143,15 @@ final class KeyedActors<C> {
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
+        .onMessage(Suspend.class, this::onSuspend)
+        .onMessage(Resume.class, this::onResume)
+        .onMessageEquals(Look.AT_SUSPENDED, this::onLookAtSuspended)
         .onMessage(TakeEarly.class, this::onTakeEarly)
         .onMessage(Retry.class, this::onRetry)
         .onMessageEquals(Look.AT_IDLE, this::onLook)
         .onMessageEquals(Look.AT_RELEASED, this::onLookAtReleased)
-        .onSignal(ChildFailed.class, failed -> onEnded(failed, failed.getCause()))
+        .onSignal(
+            ChildFailed.class, failed -> onEnded(failed, RefusalMessages.unwrap(failed.getCause())))
         .onSignal(Terminated.class, stopped -> onEnded(stopped, null))
         .onSignal(PostStop.class, signal -> onPostStop())
         .build();
@@ -142,6 +161,7 @@ final class KeyedActors<C> {
   // ---------------------------------------------------------------------------------------
 
   private Behavior<Message> onToken() {
+    instance.tokenUsed();
     HostedCall<C> call = instance.claim();
     long began = call == null ? 0 : call.startedNanos();
     for (int taken = 1; call != null; taken++) {
@@ -177,15 +197,19 @@ final class KeyedActors<C> {
 
   private Behavior<Message> onTakeEarly(TakeEarly order) {
     for (Early<C> waited : early.remove(order.partition())) {
-      HostedCall<C> call = waited.delivery().call();
-      if (call.ended()) {
-        call.forget(Limiter.Outcome.DROPPED);
-      } else {
-        admit(waited.key(), order.partition(), waited.delivery(), instance.nowNanos());
-      }
+      admitAfterWait(waited.key(), waited.delivery());
     }
     batch.send();
     return Behaviors.same();
+  }
+
+  private void admitAfterWait(String key, Delivery<C> delivery) {
+    HostedCall<C> call = delivery.call();
+    if (call.ended()) {
+      call.forget(Limiter.Outcome.DROPPED);
+    } else {
+      admit(key, HeldPartitions.of(key, settings.partitions()), delivery, instance.nowNanos());
+    }
   }
 
   private void admit(String key, int partition, Delivery<C> delivery, long now) {
@@ -194,10 +218,19 @@ final class KeyedActors<C> {
       refuse(call, RefusalMessages.elsewhere(instance.service(), key));
       return;
     }
+    if (suspensions.isSuspended(key)) {
+      if (!suspensions.tryHold(key, delivery, settings.callsPerKey())) {
+        refuse(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
+      }
+      return;
+    }
     KeyActor<C> actor =
         actors.computeIfAbsent(key, made -> new KeyActor<>(made, partition, calls, now));
     if (actor.full(settings.callsPerKey())) {
       refuse(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
+      return;
+    }
+    if (rejectedDuringBackoff(actor, call, now)) {
       return;
     }
     if (call.oneWay()) {
@@ -210,16 +243,21 @@ final class KeyedActors<C> {
     call.fail(refusal, Limiter.Outcome.UNUSED);
   }
 
-  private void deliver(KeyActor<C> actor, Delivery<C> delivery, long now) {
-    Throwable failure = actor.failure;
-    boolean tooSoon = actor.actor == null && failure != null && now - actor.notBeforeNanos < 0;
-    if (tooSoon && failure != null && RefusalMessages.ofState(failure)) {
-      // All keys would wait for the store, each with its calls.
-      refuse(delivery.call(), RefusalMessages.stateAway(instance.service(), actor.key, failure));
-      return;
+  /**
+   * Fails a call immediately if it would only wait for the same failure, while holding a permit.
+   */
+  private static boolean rejectedDuringBackoff(KeyActor<?> actor, HostedCall<?> call, long now) {
+    Refusal rejection = actor.rejection;
+    if (rejection == null || call.promised() || !actor.backingOff(now)) {
+      return false;
     }
+    refuse(call, rejection);
+    return true;
+  }
+
+  private void deliver(KeyActor<C> actor, Delivery<C> delivery, long now) {
     actor.add(delivery, now);
-    if (tooSoon) {
+    if (actor.backingOff(now)) {
       timers.startSingleTimer(
           actor, new Retry(actor.key), Duration.ofNanos(actor.notBeforeNanos - now));
     } else if (actor.actor == null) {
@@ -239,11 +277,12 @@ final class KeyedActors<C> {
 
   /** Gives a call that no actor has begun to the next one. */
   private void again(KeyActor<C> actor, Delivery<C> delivery) {
-    if (place.holds(actor.partition)) {
-      deliver(actor, delivery, instance.nowNanos());
-      batch.send();
-    } else {
+    long now = instance.nowNanos();
+    if (!place.holds(actor.partition)) {
       refuse(delivery.call(), RefusalMessages.elsewhere(instance.service(), actor.key));
+    } else if (!rejectedDuringBackoff(actor, delivery.call(), now)) {
+      deliver(actor, delivery, now);
+      batch.send();
     }
   }
 
@@ -254,12 +293,16 @@ final class KeyedActors<C> {
     if (byRef.size() >= settings.maxActors()) {
       idle.makeRoom(now);
     }
+    KeyInterceptor<C> interceptor = new KeyInterceptor<>(instance, actor.key);
     Behavior<Delivery<C>> served =
-        Behaviors.intercept(KeyInterceptor::new, Behaviors.setup(own -> behavior.apply(actor.key)));
+        Behaviors.<Object, C>intercept(
+                () -> interceptor, Behaviors.setup(own -> behavior.apply(actor.key)))
+            .narrow();
     String name = URLEncoder.encode(actor.key, StandardCharsets.UTF_8);
     ActorRef<Delivery<C>> made = context.spawn(served, name, PROPS);
     context.watch(made);
     actor.actor = made;
+    actor.interceptor = interceptor;
     actor.stopping = false;
     actor.bornNanos = now;
     actor.calls().forEach(made::tell);
@@ -287,13 +330,24 @@ final class KeyedActors<C> {
     byPartition.remove(actor);
     actor.actor = null;
     actor.stopping = false;
+    KeyInterceptor<C> ended = requireNonNull(actor.interceptor);
+    boolean startFailed = !asked && !ended.wasReady();
+    Refusal why = RefusalMessages.stopped();
     if (cause != null) {
-      failed(actor, cause, now);
+      String name = ended.describe();
+      backOff(actor, cause, now);
+      actor.rejection =
+          startFailed || StoreFailures.isStoreFailure(cause)
+              ? RefusalMessages.startFailed(name, cause)
+              : null;
+      why =
+          startFailed
+              ? RefusalMessages.startFailed(name, cause)
+              : RefusalMessages.actorFailed(name, cause);
     }
-    Refusal why =
-        cause == null ? RefusalMessages.stopped() : RefusalMessages.keyFailed(actor.key, cause);
     for (Delivery<C> delivery : actor.take()) {
-      if (delivery.begun()) {
+      // If the actor could not even start, the next one would fail in the same way.
+      if (delivery.begun() || startFailed || (asked && suspensions.isSuspended(actor.key))) {
         delivery.fail(why);
       } else {
         again(actor, delivery);
@@ -306,11 +360,10 @@ final class KeyedActors<C> {
     return byPartition.isEmpty(actor.partition) ? onLookAtReleased() : Behaviors.same();
   }
 
-  private void failed(KeyActor<C> actor, Throwable cause, long now) {
-    actor.failure = cause;
+  private void backOff(KeyActor<C> actor, Throwable cause, long now) {
     // A store that was away serves all keys again at once, however long it was.
     actor.backoff =
-        RefusalMessages.ofState(cause)
+        StoreFailures.isStoreFailure(cause)
             ? RestartBackoff.NONE
             : actor.backoff.afterFailure(now - actor.bornNanos, instance.restart());
     Duration delay = actor.backoff.delay(instance.restart());
@@ -322,7 +375,7 @@ final class KeyedActors<C> {
             instance.service(),
             actor.key,
             delay.toMillis(),
-            RefusalMessages.describe(cause));
+            StoreFailures.describeFully(cause));
   }
 
   // --- what leaves memory
@@ -349,6 +402,41 @@ final class KeyedActors<C> {
     if (byPartition.proceed(instance.nowNanos())) {
       timers.startSingleTimer(Look.AT_RELEASED, RELEASED);
     }
+    return Behaviors.same();
+  }
+
+  private Behavior<Message> onSuspend(Suspend order) {
+    suspensions.suspend(order.key(), order.stopped(), instance.nowNanos());
+    return onLookAtSuspended();
+  }
+
+  private Behavior<Message> onLookAtSuspended() {
+    if (suspensions.stopActors(this::tryStop, instance.nowNanos())) {
+      timers.startSingleTimer(Look.AT_SUSPENDED, RELEASED);
+    }
+    return Behaviors.same();
+  }
+
+  private boolean tryStop(String key, boolean force) {
+    KeyActor<C> actor = actors.get(key);
+    if (actor == null) {
+      return true;
+    }
+    if (!force && !actor.finished(instance.nowNanos())) {
+      return false;
+    }
+    if (actor.actor != null) {
+      stop(actor);
+      return false;
+    }
+    actor.take().forEach(delivery -> delivery.fail(RefusalMessages.stopped()));
+    actors.remove(key);
+    return true;
+  }
+
+  private Behavior<Message> onResume(Resume order) {
+    suspensions.resume(order.key()).forEach(delivery -> admitAfterWait(order.key(), delivery));
+    batch.send();
     return Behaviors.same();
   }
 

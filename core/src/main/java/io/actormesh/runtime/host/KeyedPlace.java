@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +133,24 @@ public final class KeyedPlace {
         .forEach(
             partition ->
                 stop(new KeyedActors.Release(partition, patience, new CompletableFuture<>())));
+  }
+
+  /** Returns whether this node serves a key at the moment. */
+  public boolean serves(String key) {
+    return holds(HeldPartitions.of(key, settings.partitions())) && mayBegin();
+  }
+
+  /**
+   * Stops the actor of a key and runs a task before this node starts another one. The key's calls
+   * wait meanwhile.
+   */
+  public <T> CompletionStage<T> whileStopped(
+      String key, Executor executor, Supplier<CompletionStage<T>> task) {
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    ask(new KeyedActors.Suspend(key, stopped), stopped);
+    return stopped
+        .thenComposeAsync(done -> task.get(), executor)
+        .whenComplete((result, failure) -> ask(new KeyedActors.Resume(key), stopped));
   }
 
   private void stop(KeyedActors.Release order) {

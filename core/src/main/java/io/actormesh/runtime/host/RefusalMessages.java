@@ -8,7 +8,7 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
-import java.util.Objects;
+import org.apache.pekko.actor.ActorInitializationException;
 
 /** Creates refusals with their messages and hints. */
 final class RefusalMessages {
@@ -18,9 +18,6 @@ final class RefusalMessages {
   static final String QUEUE_BYTES = "throttle.queue-bytes";
   static final String STREAMS = "throttle.instance-streams";
   static final String CALLS_PER_KEY = "keyed.calls-per-key";
-
-  /** Chains of causes may be circles. */
-  private static final int MOST_CAUSES = 16;
 
   private RefusalMessages() {}
 
@@ -144,70 +141,57 @@ final class RefusalMessages {
         .by(CALLS_PER_KEY, most);
   }
 
-  /** A key's actor has failed a moment ago because of its store, and is not tried again yet. */
-  static Refusal stateAway(String service, String key, Throwable cause) {
+  /**
+   * Returns the refusal of a call that did not run because the actor cannot load its state.
+   *
+   * @param actor the service, followed by the key if there is one
+   */
+  static Refusal stateUnavailable(String actor, Throwable cause) {
     return Refusal.of(
         RefusalReason.STATE_UNAVAILABLE,
-        "the state of " + service + " " + key + " cannot be had at present: " + withRoot(cause));
+        "the state of " + actor + " is unavailable: " + StoreFailures.describe(cause));
   }
 
-  /** A key's actor has failed while it had the call. */
-  static Refusal keyFailed(String key, Throwable cause) {
-    return ofState(cause)
-        ? Refusal.of(
-            RefusalReason.STATE_FAILED,
-            "the state of " + key + " could not be read or stored: " + withRoot(cause))
-        : failed(cause);
+  /** Returns the refusal of a call whose write failed, and may still have been committed. */
+  static Refusal writeFailed(String actor, Throwable cause) {
+    return Refusal.of(
+        RefusalReason.STATE_FAILED,
+        "the state of " + actor + " could not be read or stored: " + StoreFailures.describe(cause));
+  }
+
+  /** Returns the refusal of a call that the actor had started when it failed. */
+  static Refusal actorFailed(String actor, Throwable cause) {
+    return StoreFailures.isStoreFailure(cause) ? writeFailed(actor, cause) : failed(cause);
+  }
+
+  /** Returns the refusal of a call that waited for an actor which failed to start. */
+  static Refusal startFailed(String actor, Throwable cause) {
+    return StoreFailures.isStoreFailure(cause) ? stateUnavailable(actor, cause) : failed(cause);
+  }
+
+  static Refusal unhandled(String operation) {
+    return Refusal.of(
+        RefusalReason.UNHANDLED, "the service returned Behaviors.unhandled() for " + operation);
   }
 
   static Refusal stopped() {
     return Refusal.of(RefusalReason.STOPPED, "the actor stopped before it answered the call");
   }
 
-  /**
-   * Whether an actor has failed because of its store. Told by the name, as nodes without persistent
-   * actors do not have the class.
-   */
-  static boolean ofState(Throwable failure) {
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
-      if (cause.getClass().getName().startsWith("org.apache.pekko.persistence.")) {
-        return true;
-      }
-      cause = cause.getCause();
-    }
-    return false;
-  }
-
   static Refusal failed(Throwable cause) {
-    return new Refusal(RefusalReason.FAILED, describe(cause), 0, nested(cause));
+    // A failure of a call that the service made is not retried further up.
+    boolean nested = StoreFailures.causes(cause).stream().anyMatch(MeshFailure.class::isInstance);
+    String described = describe(cause);
+    return new Refusal(RefusalReason.FAILED, described + StoreFailures.fix(described), 0, nested);
   }
 
-  /** Whether it stems from a call that the service had made. */
-  private static boolean nested(Throwable failure) {
+  /** Returns the exception that an actor threw, without Pekko's wrapper for failed starts. */
+  static Throwable unwrap(Throwable failure) {
     Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
-      if (cause instanceof MeshFailure) {
-        return true;
-      }
+    while (cause instanceof ActorInitializationException && cause.getCause() != null) {
       cause = cause.getCause();
     }
-    return false;
-  }
-
-  /**
-   * Adds what the store has said, which Pekko leaves out of the message of a failed write. Only its
-   * first line: the others may quote stored values.
-   */
-  private static String withRoot(Throwable failure) {
-    Throwable root = failure;
-    for (int depth = 0; depth < MOST_CAUSES; depth++) {
-      Throwable next = root.getCause();
-      root = next == null ? root : next;
-    }
-    String described = describe(failure);
-    String said = Objects.requireNonNullElse(root.getMessage(), "").lines().findFirst().orElse("");
-    return described.contains(said) ? described : described + ", due to: " + said;
+    return cause;
   }
 
   /** The exception's class and message. */

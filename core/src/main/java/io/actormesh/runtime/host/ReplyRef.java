@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.throttle.Limiter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.apache.pekko.actor.ActorPath;
@@ -19,9 +20,8 @@ import scala.collection.Iterator;
 
 /**
  * The {@code replyTo} reference of a call. Telling it answers the call, watching it ends with the
- * call, and it may be sent to other nodes. The one class of the runtime that is built on Pekko's
- * internals; they are used as its own ask ref uses them, and {@code ReplyRefTest} fails when they
- * change.
+ * call, and it may be sent to other nodes. It is built on Pekko's internals; they are used as its
+ * own ask ref uses them, and {@code ReplyRefTest} fails when they change.
  *
  * <p>It has no actor, no timer and, until its path is asked for, no registration: that is why it
  * costs little. A path is asked for when the ref is serialized, compared, hashed or printed.
@@ -72,6 +72,11 @@ final class ReplyRef extends InternalActorRef implements MinimalActorRef {
 
   CallContext context() {
     return call.context();
+  }
+
+  /** Fails the call, because the service did not handle its message. */
+  void unhandled() {
+    call.fail(RefusalMessages.unhandled(call.operation()), Limiter.Outcome.IGNORED);
   }
 
   /** The call has ended: the ref can no longer be found, and its watchers are notified. */

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.telemetry.PersistenceStats;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class ServiceContext {
   private final ServedLimits limits;
   private final BooleanSupplier right;
   private final boolean keyed;
+  private final PersistenceStats persistence;
   private volatile boolean draining;
   private volatile @Nullable Refusal suspended;
 
@@ -45,6 +47,7 @@ final class ServiceContext {
       boolean keyed) {
     this.right = right;
     this.keyed = keyed;
+    this.persistence = new PersistenceStats(name, host.ticker());
     this.name = name;
     this.schema = schema;
     this.policy = policy;
@@ -107,5 +110,9 @@ final class ServiceContext {
 
   void changed(int instance, InstanceChange.State state) {
     host.changes().accept(new InstanceChange(name, schema, instance, state));
+  }
+
+  PersistenceStats persistence() {
+    return persistence;
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.host.ServiceSupervisor.Command;
 import io.actormesh.runtime.policy.ExecutionModel;
+import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ServiceSpawner {
             ? environment.dispatchers().selectKeyed(context.name(), execution, keyExecutor)
             : environment.dispatchers().select(context.name(), execution);
     // A number in the name: the parent of a withdrawn service may be gone a moment later only.
-    String name = "actormesh-" + context.name() + "-" + SPAWNED.incrementAndGet();
+    String name = StoringService.supervisorName(context.name(), SPAWNED.incrementAndGet());
     ActorRef<Command> parent =
         environment
             .system()

@@ -8,13 +8,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.apache.pekko.actor.ActorInitializationException;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.UnhandledMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -31,6 +33,8 @@ final class ServiceSupervisor<C> {
   sealed interface Command {}
 
   private record Spawn(int instance) implements Command {}
+
+  private record Unhandled(UnhandledMessage event) implements Command {}
 
   /** Stop all instances, then yourself. */
   enum Stop implements Command {
@@ -79,9 +83,16 @@ final class ServiceSupervisor<C> {
   }
 
   private Behavior<Command> serving() {
+    ActorRef<UnhandledMessage> unhandled =
+        context.messageAdapter(UnhandledMessage.class, Unhandled::new);
+    context
+        .getSystem()
+        .eventStream()
+        .tell(new EventStream.Subscribe<>(UnhandledMessage.class, unhandled));
     instances.forEach(this::spawn);
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
+        .onMessage(Unhandled.class, this::onUnhandled)
         .onMessageEquals(Stop.NOW, this::onStop)
         .onSignal(ChildFailed.class, this::onFailed)
         .onSignal(Terminated.class, this::onStopped)
@@ -103,6 +114,15 @@ final class ServiceSupervisor<C> {
     return Behaviors.same();
   }
 
+  /** A helper actor that ignores a forwarded request does not fail it: another one may answer. */
+  private Behavior<Command> onUnhandled(Unhandled unhandled) {
+    ActorPath parent = unhandled.event().recipient().path().parent();
+    if ((service.keyed() ? parent.parent() : parent).equals(context.getSelf().path())) {
+      UnhandledCalls.fail(service.name(), unhandled.event().message());
+    }
+    return Behaviors.same();
+  }
+
   private Behavior<Command> onStop() {
     stopping = true;
     actors.keySet().forEach(context::stop);
@@ -110,11 +130,8 @@ final class ServiceSupervisor<C> {
   }
 
   private Behavior<Command> onFailed(ChildFailed failure) {
-    Throwable cause = failure.getCause();
-    while (cause instanceof ActorInitializationException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return ended(failure, RefusalMessages.failed(cause), cause);
+    Throwable cause = RefusalMessages.unwrap(failure.getCause());
+    return ended(failure, RefusalMessages.actorFailed(service.name(), cause), cause);
   }
 
   private Behavior<Command> onStopped(Terminated stop) {

@@ -133,6 +133,7 @@ class CallEndPropertyTest {
         return;
       }
       mailbox.receiveMessage();
+      instance.tokenUsed();
       HostedCall<Probe.Command> call = instance.claim();
       if (call != null) {
         assertThat(claimed).doesNotContain(call);

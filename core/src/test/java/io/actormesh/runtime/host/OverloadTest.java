@@ -95,6 +95,7 @@ class OverloadTest {
       }
       if (mailbox.hasMessages()) {
         var unused = mailbox.receiveMessage();
+        instance.tokenUsed();
         HostedCall<Probe.Command> claimed = instance.claim();
         now += 10 * MILLI;
         if (claimed != null) {
@@ -196,6 +197,7 @@ class OverloadTest {
     assertThat(fine).allMatch(call -> call.await().load().overloadLevel() == 0);
     trail.met(300, now);
     FakeCall failing = call(Priority.NORMAL);
+    instance.tokenUsed();
     HostedCall<Probe.Command> claimed = instance.claim();
     claimed.fail(RefusalMessages.failed(new IllegalStateException("no stock")), Outcome.SUCCESS);
     instance.ran(claimed);

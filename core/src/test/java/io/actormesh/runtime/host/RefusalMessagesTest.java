@@ -25,13 +25,23 @@ class RefusalMessagesTest {
   }
 
   @Test
-  void aFailureOfTheStoreIsToldOnceAndWithoutTheLinesThatMayQuoteValues() {
+  void callersLearnTheSqlStateButNotWhatTheDatabaseSaid() {
+    Throwable denied = new SQLException("permission denied for table event_journal", "42501");
+    Throwable write =
+        new IllegalStateException("not stored", new RuntimeException("batch", denied));
+
+    assertThat(RefusalMessages.writeFailed("cart 7", write).detail())
+        .contains("cart 7", "SQLSTATE 42501")
+        .doesNotContain("event_journal");
+  }
+
+  @Test
+  void theLogGetsTheRootCauseWithoutTheLinesThatMayQuoteValues() {
     Throwable full = new SQLException("disk full\n  Detail: row (secret)");
     Throwable write = new IllegalStateException("not stored", new RuntimeException("batch", full));
     Throwable read = new IllegalStateException("not read: away", new SQLException("away"));
 
-    assertThat(RefusalMessages.stateAway("cart", "7", write).detail())
-        .endsWith("not stored, due to: disk full");
-    assertThat(RefusalMessages.stateAway("cart", "7", read).detail()).endsWith(": not read: away");
+    assertThat(StoreFailures.describeFully(write)).endsWith("not stored, due to: disk full");
+    assertThat(StoreFailures.describeFully(read)).endsWith(": not read: away");
   }
 }

@@ -1,0 +1,85 @@
+package io.actormesh.runtime.telemetry;
+
+import io.actormesh.runtime.call.Ticker;
+import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts the writes and recoveries of a service's persistent actors on this node. Thread-safe. */
+public final class PersistenceStats {
+
+  /** A write that takes longer than this is slow. */
+  public static final Duration SLOW_WRITE = Duration.ofSeconds(1);
+
+  /** How long a slow write or a failure counts as recent. */
+  public static final Duration RECENT = Duration.ofMinutes(1);
+
+  /**
+   * The totals of one kind of operation.
+   *
+   * @param nanos the total duration of the successful ones
+   */
+  public record Totals(long succeeded, long failed, long nanos, boolean recentlyFailed) {}
+
+  /** The counters of a service at one moment. */
+  public record Snapshot(String service, Totals writes, Totals recoveries, boolean recentlySlow) {}
+
+  private final String service;
+  private final Ticker ticker;
+  private final Counters writes;
+  private final Counters recoveries;
+  private volatile long slowUntilNanos;
+
+  public PersistenceStats(String service, Ticker ticker) {
+    this.service = service;
+    this.ticker = ticker;
+    this.slowUntilNanos = ticker.nowNanos();
+    this.writes = new Counters(slowUntilNanos);
+    this.recoveries = new Counters(slowUntilNanos);
+  }
+
+  /** Records the end of a write. */
+  public void written(long startNanos, long endNanos, boolean succeeded) {
+    writes.record(startNanos, endNanos, succeeded);
+    if (endNanos - startNanos > SLOW_WRITE.toNanos()) {
+      slowUntilNanos = endNanos + RECENT.toNanos();
+    }
+  }
+
+  /** Records the end of a recovery. */
+  public void recovered(long startNanos, long endNanos, boolean succeeded) {
+    recoveries.record(startNanos, endNanos, succeeded);
+  }
+
+  public Snapshot snapshot() {
+    long now = ticker.nowNanos();
+    return new Snapshot(
+        service, writes.totals(now), recoveries.totals(now), now - slowUntilNanos < 0);
+  }
+
+  private static final class Counters {
+
+    private final LongAdder succeeded = new LongAdder();
+    private final LongAdder failed = new LongAdder();
+    private final LongAdder nanos = new LongAdder();
+    private volatile long failingUntilNanos;
+
+    Counters(long nowNanos) {
+      failingUntilNanos = nowNanos;
+    }
+
+    void record(long startNanos, long endNanos, boolean success) {
+      if (success) {
+        succeeded.increment();
+        nanos.add(endNanos - startNanos);
+      } else {
+        failed.increment();
+        failingUntilNanos = endNanos + RECENT.toNanos();
+      }
+    }
+
+    Totals totals(long nowNanos) {
+      return new Totals(
+          succeeded.sum(), failed.sum(), nanos.sum(), nowNanos - failingUntilNanos < 0);
+    }
+  }
+}
