@@ -32,7 +32,8 @@ final class Environment {
           Map.entry("MESH_PROFILE", "actormesh.profile"),
           Map.entry("MESH_STATE_URL", "actormesh.state.url"),
           Map.entry("MESH_STATE_USER", "actormesh.state.user"),
-          Map.entry("MESH_STATE_PASSWORD", "actormesh.state.password"));
+          Map.entry("MESH_STATE_PASSWORD", "actormesh.state.password"),
+          Map.entry("MESH_STATE_PASSWORD_FILE", "actormesh.state.password-file"));
 
   private Environment() {}
 

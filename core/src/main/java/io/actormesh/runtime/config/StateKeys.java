@@ -1,14 +1,18 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.runtime.state.DatabaseUrl;
 import io.actormesh.runtime.state.StateSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads {@code actormesh.state}: where persistent actors keep their state. */
 final class StateKeys {
 
-  private static final TextRule URL =
-      TextRule.of("a JDBC URL such as jdbc:postgresql://db:5432/shop", "jdbc:[a-z0-9]+:\\S+");
+  /** Accepts everything, because the message of a rule would quote the secret. */
+  private static final TextRule SECRET = new TextRule("a text", text -> true);
+
   private static final int MOST_CONNECTIONS = 1000;
 
   private StateKeys() {}
@@ -19,15 +23,44 @@ final class StateKeys {
       NodeSettings.Node node,
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
+    DatabaseUrl url = url(state);
     return new StateSettings(
-        state.optionalText("url", URL).orElse(""),
-        state.optionalText("user", TextRule.LINE).orElse(""),
-        state.optionalText("password", TextRule.LINE).orElse(""),
+        url.jdbcUrl(),
+        state.optionalText("user", TextRule.LINE).orElse(url.user()),
+        state.optionalText("password", SECRET).orElse(url.password()),
+        passwordFile(state),
         Path.of(state.text("directory", TextRule.PATH), cluster.name(), node(node, cluster)),
         state.integer("connections", 1, MOST_CONNECTIONS),
         state.choice(
             "create-tables",
             Map.of("auto", dev, "on", true, "off", false, "true", true, "false", false)));
+  }
+
+  private static DatabaseUrl url(StrictConfig state) {
+    Optional<String> text = state.optionalText("url", SECRET);
+    Optional<DatabaseUrl> url = text.flatMap(DatabaseUrl::parse);
+    if (text.isPresent() && url.isEmpty()) {
+      state.refuse(
+          "url",
+          "is not a database URL (the value is not shown, because it may contain a password)",
+          "Write jdbc:postgresql://db:5432/shop or postgres://user:password@db:5432/shop, and"
+              + " percent-encode special characters in the user and password");
+    }
+    return url.orElseGet(() -> new DatabaseUrl("", "", ""));
+  }
+
+  private static Optional<Path> passwordFile(StrictConfig state) {
+    Optional<Path> file = state.optionalText("password-file", TextRule.PATH).map(Path::of);
+    if (file.isPresent() && !state.blank("password")) {
+      state.refuseEither(
+          "password-file", "password", "is set together with password", "Remove one of them");
+    } else if (file.isPresent() && !Files.isReadable(file.get())) {
+      state.refuse(
+          "password-file",
+          "'" + file.get() + "' cannot be read",
+          "Name a file that contains the password");
+    }
+    return file;
   }
 
   /** A name that the node has again after a restart. */

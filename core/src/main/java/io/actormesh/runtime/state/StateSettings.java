@@ -1,32 +1,45 @@
 package io.actormesh.runtime.state;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
- * The settings of the database in which persistent actors keep their state, {@code
- * actormesh.state}.
+ * The settings under {@code actormesh.state}.
  *
- * @param url the database's JDBC URL; empty = one that is part of this node
- * @param directory the folder of the latter
- * @param connections the most that this node opens to the database
- * @param createsTables whether the node makes missing tables
+ * @param url the JDBC URL, or an empty string for this node's embedded database
+ * @param passwordFile a file that is read for every new connection, and overrides the password
+ * @param directory the directory of the embedded database
+ * @param connections the maximum number of connections for actors
+ * @param createsTables whether the node creates missing tables
  */
 public record StateSettings(
     String url,
     String user,
     String password,
+    Optional<Path> passwordFile,
     Path directory,
     int connections,
     boolean createsTables) {
 
-  /** Whether no other node can read what this one stores. */
+  /** Creates settings without a password file. */
+  public StateSettings(
+      String url,
+      String user,
+      String password,
+      Path directory,
+      int connections,
+      boolean createsTables) {
+    this(url, user, password, Optional.empty(), directory, connections, createsTables);
+  }
+
+  /** Returns whether no other node can read what this node stores. */
   public boolean embedded() {
     return url.isEmpty();
   }
 
-  /** Without the password, nor the URL's parameters, among which another may be. */
+  /** Returns the location of the database, without anything that could be a credential. */
   @Override
   public String toString() {
-    return embedded() ? directory.toString() : url.split("[?;]", 2)[0];
+    return embedded() ? directory.toString() : DatabaseUrl.redact(url);
   }
 }

@@ -1,0 +1,81 @@
+package io.actormesh.runtime.state;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A JDBC URL and the credentials that were part of the configured URL.
+ *
+ * @param user an empty string if the URL had none
+ * @param password an empty string if the URL had none
+ */
+public record DatabaseUrl(String jdbcUrl, String user, String password) {
+
+  private static final Map<String, String> JDBC_SCHEMES =
+      Map.of(
+          "postgres",
+          "postgresql",
+          "postgresql",
+          "postgresql",
+          "mariadb",
+          "mariadb",
+          "mysql",
+          "mysql");
+
+  /** The form that hosting services provide, with or without {@code jdbc:} in front. */
+  private static final Pattern URI =
+      Pattern.compile(
+          "(?:jdbc:)?(?<scheme>postgres|postgresql|mariadb|mysql)://"
+              + "(?:(?<user>[^:@/?]*)(?::(?<password>[^/?]*))?@)?"
+              + "(?<rest>[^@/?]+(?:/[^@?]*)?(?:\\?.*)?)");
+
+  private static final Pattern JDBC = Pattern.compile("jdbc:[a-z0-9]+:.+");
+  private static final Pattern SCHEME = Pattern.compile("(jdbc:)?[a-z0-9]+:(//)?");
+
+  /** Parses a JDBC URL or a URI such as {@code postgres://user:password@host/database}. */
+  public static Optional<DatabaseUrl> parse(String text) {
+    if (text.chars().anyMatch(Character::isWhitespace)) {
+      return Optional.empty();
+    }
+    Matcher uri = URI.matcher(text);
+    if (uri.matches()) {
+      try {
+        String jdbcUrl =
+            "jdbc:" + JDBC_SCHEMES.get(uri.group("scheme")) + "://" + uri.group("rest");
+        return Optional.of(new DatabaseUrl(jdbcUrl, decode(uri, "user"), decode(uri, "password")));
+      } catch (IllegalArgumentException malformedEscape) {
+        return Optional.empty();
+      }
+    }
+    // What remains with an @ has a password with unescaped characters, which a driver would log.
+    boolean unescaped = text.contains("://") && text.split(";", 2)[0].contains("@");
+    return JDBC.matcher(text).matches() && !unescaped
+        ? Optional.of(new DatabaseUrl(text, "", ""))
+        : Optional.empty();
+  }
+
+  private static String decode(Matcher uri, String group) {
+    String text = uri.group(group);
+    // A plus sign stands for a space only in forms.
+    return text == null ? "" : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+
+  /** Returns a JDBC URL without its parameters and without anything before an {@code @}. */
+  static String redact(String url) {
+    String location = url.split("[?;]", 2)[0];
+    int at = location.lastIndexOf('@');
+    Matcher scheme = SCHEME.matcher(location);
+    return at < 0
+        ? location
+        : (scheme.lookingAt() ? scheme.group() : "") + location.substring(at + 1);
+  }
+
+  @Override
+  public String toString() {
+    return redact(jdbcUrl);
+  }
+}
