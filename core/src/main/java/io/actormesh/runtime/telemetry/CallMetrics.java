@@ -71,6 +71,7 @@ public final class CallMetrics implements AutoCloseable {
   private volatile @Nullable Supplier<CertificateFigures> clusterCertificate;
   private volatile Supplier<List<CheckFigures>> checks = List::of;
   private volatile Supplier<VitalFigures> vitals = () -> new VitalFigures(0, Map.of());
+  private volatile Supplier<StateSnapshot> state = () -> StateSnapshot.NONE;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmMetrics jvm;
@@ -239,6 +240,16 @@ public final class CallMetrics implements AutoCloseable {
   /** Names where to read what certificate this node shows to other nodes. */
   public void clusterCertificate(Supplier<CertificateFigures> source) {
     clusterCertificate = source;
+  }
+
+  /** Sets the source of the metrics of persistent actors. */
+  public void state(Supplier<StateSnapshot> source) {
+    state = source;
+  }
+
+  /** Returns the metrics of persistent actors. */
+  public StateSnapshot state() {
+    return state.get();
   }
 
   /** Names where to read how well this node itself is. */

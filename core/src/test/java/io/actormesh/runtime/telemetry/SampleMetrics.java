@@ -6,6 +6,7 @@ import io.actormesh.test.ManualTicker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Metrics in which every kind of figure has been counted at least once. */
 final class SampleMetrics {
@@ -89,6 +90,14 @@ final class SampleMetrics {
     route.streams().end(StreamEnd.COMPLETED);
     metrics.certificate(() -> new CertificateFigures(Instant.EPOCH, 2, false));
     metrics.clusterCertificate(() -> new CertificateFigures(Instant.EPOCH, 1, true));
+    PersistenceStats persistence = new PersistenceStats("cart", ticker);
+    persistence.written(0, 2_000_000, true);
+    persistence.recovered(0, 5_000_000, false);
+    StateSnapshot.Database database = new StateSnapshot.Database(true, Map.of("active", 1));
+    metrics.state(
+        () ->
+            new StateSnapshot(
+                List.of(persistence.snapshot()), Optional.of(database), Map.of("cart", 2L)));
     return metrics;
   }
 }

@@ -31,6 +31,7 @@ public final class MeshCollector implements MultiCollector {
     families.addAll(OutlierFamilies.of(metrics.outliers()));
     families.add(HealthFamilies.checks(metrics.checks()));
     families.addAll(HealthFamilies.of(metrics.vitals()));
+    families.addAll(StateFamilies.of(metrics.state()));
     families.addAll(LinkFamilies.of(metrics.links()));
     families.addAll(LinkFamilies.of(metrics.traffic().snapshot()));
     families.addAll(
