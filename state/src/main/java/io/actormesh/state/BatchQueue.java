@@ -2,7 +2,6 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNull;
 
-import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,20 +93,12 @@ final class BatchQueue<R> {
 
   /** Bisects a batch with a rejected row, so that this row does not fail other actors' requests. */
   private CompletableFuture<Void> failed(List<Request<R>> batch, Throwable failure) {
-    if (batch.size() > 1 && rejectsRow(failure)) {
+    if (batch.size() > 1 && SqlErrors.rejectsRow(failure)) {
       int half = batch.size() / 2;
       return run(batch.subList(0, half))
           .thenCompose(first -> run(batch.subList(half, batch.size())));
     }
     batch.forEach(request -> request.done().completeExceptionally(failure));
     return CompletableFuture.completedFuture(null);
-  }
-
-  /**
-   * SQLSTATE class 22 is a data exception and 23 a constraint violation; neither stores anything.
-   */
-  private static boolean rejectsRow(Throwable failure) {
-    String state = failure instanceof SQLException sql ? sql.getSQLState() : null;
-    return state != null && (state.startsWith("22") || state.startsWith("23"));
   }
 }

@@ -8,6 +8,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.scaladsl.GetObjectResult;
+import scala.Option;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
@@ -17,6 +18,12 @@ import scala.concurrent.Future;
  * a database that is away. Thread-safe.
  */
 final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
+
+  /**
+   * Replaces a deleted state. The actor continues with the next revision, so the row must remain;
+   * the plugin's own deletion matches no row.
+   */
+  private static final Done DELETED = Done.getInstance();
 
   private final DurableStateUpdateStore<Object> jdbc;
   private final DatabaseBreaker breaker;
@@ -43,7 +50,10 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
     if (found.value().isEmpty() && found.revision() > 0) {
       return asScala(whyUnreadable.apply(id)).flatMap(Futures::failed, executor);
     }
-    return Futures.successful(found);
+    return Futures.successful(
+        found.value().contains(DELETED)
+            ? new GetObjectResult<>(Option.empty(), found.revision())
+            : found);
   }
 
   @Override
@@ -53,7 +63,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
 
   @Override
   public Future<Done> deleteObject(String id, long revision) {
-    return breaker.run(() -> jdbc.deleteObject(id, revision));
+    return upsertObject(id, revision, DELETED, "");
   }
 
   @Override

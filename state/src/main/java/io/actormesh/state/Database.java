@@ -76,6 +76,11 @@ enum Database {
     return artifact;
   }
 
+  /** Returns whether it is MariaDB or MySQL, which have no table for durable state. */
+  boolean isMySqlDialect() {
+    return this == MARIADB || this == MYSQL;
+  }
+
   /** Whether the script of its tables is made of statements that end with semicolons. */
   boolean plainScript() {
     return plainScript;

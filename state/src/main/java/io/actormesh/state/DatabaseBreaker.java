@@ -19,7 +19,7 @@ final class DatabaseBreaker {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RESET = Duration.ofSeconds(1);
 
-  /** The same for a breaker of Pekko's plugins. */
+  /** The same settings for the circuit breaker of a plugin that does not use this class. */
   static final Map<String, Object> SETTINGS =
       Map.of("max-failures", FAILURES, "call-timeout", TIMEOUT, "reset-timeout", RESET);
 
@@ -34,9 +34,10 @@ final class DatabaseBreaker {
         statement, result -> result.isFailure() && !ofValue(result.failed().get()));
   }
 
-  /** What serializers throw. */
+  /** Returns whether a serializer or the database has rejected a value of one actor. */
   private static boolean ofValue(Throwable failure) {
     return failure instanceof NotSerializableException
-        || failure instanceof IllegalArgumentException;
+        || failure instanceof IllegalArgumentException
+        || SqlErrors.rejectsRow(failure);
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
@@ -79,7 +80,6 @@ public final class JdbcStateStore implements StateStore {
     values.put("pekko.persistence.state.plugin", DurableStatePlugin.ID);
     values.put(DurableStatePlugin.ID + ".class", DurableStatePlugin.class.getName());
     PLUGINS.forEach(plugin -> values.put(plugin + ".use-shared-db", "slick"));
-    values.put("jdbc-journal.circuit-breaker", DatabaseBreaker.SETTINGS);
     values.put(
         "jdbc-journal.parallelism", Math.max(1, settings.connections() / CONNECTIONS_PER_WRITER));
     // Each actor has one write at a time, so their number bounds it. At this size it grows as
@@ -89,8 +89,14 @@ public final class JdbcStateStore implements StateStore {
     // write alone, and the table's key refuses the events of a second writer.
     values.put("jdbc-journal.write-response-global-order", false);
     values.put("jdbc-journal.replay-filter.mode", "off");
-    if (database == Database.POSTGRESQL) {
-      values.put("jdbc-journal.class", PostgresJournal.class.getName());
+    if (database == Database.SQLSERVER || database == Database.ORACLE) {
+      values.put("jdbc-journal.circuit-breaker", DatabaseBreaker.SETTINGS);
+    } else {
+      Class<?> journal =
+          database == Database.POSTGRESQL ? PostgresJournal.class : PortableJournal.class;
+      values.put("jdbc-journal.class", journal.getName());
+      // These journals have their own breaker, which ignores the failures of single keys.
+      values.put("jdbc-journal.circuit-breaker.max-failures", Integer.MAX_VALUE);
     }
     values.put("jdbc-snapshot-store.class", SnapshotPlugin.class.getName());
     values.put("jdbc-snapshot-store.circuit-breaker.max-failures", Integer.MAX_VALUE);
@@ -101,8 +107,9 @@ public final class JdbcStateStore implements StateStore {
 
   private static Map<String, Object> pool(StateSettings settings, Database database) {
     Map<String, Object> pool = new HashMap<>();
-    pool.put("url", url(settings));
-    pool.put("driver", database.driver());
+    pool.put("url", StateDriver.wrap(url(settings)));
+    pool.put("driver", StateDriver.class.getName());
+    pool.put("properties", Connections.properties(database, settings));
     pool.put("user", settings.user());
     pool.put("password", settings.password());
     pool.put("numThreads", settings.connections());
@@ -112,7 +119,6 @@ public final class JdbcStateStore implements StateStore {
     pool.put("connectionTimeout", 2000);
     pool.put("validationTimeout", 1000);
     if (database == Database.POSTGRESQL) {
-      pool.put("properties", PostgresSession.TIMES);
       pool.put("connectionInitSql", PostgresSession.OF_ACTORS);
     }
     return pool;
@@ -125,10 +131,15 @@ public final class JdbcStateStore implements StateStore {
     return WarmUp.run(system, id, time)
         .thenApplyAsync(
             done -> {
-              new Tables(url(settings), settings).forget(id);
+              new Tables(url(settings), settings).discard(id);
               return done;
             },
             system.dispatchers().lookup(DispatcherSelector.blocking()));
+  }
+
+  @Override
+  public StateDatabase database(ActorSystem<?> system, StateSettings settings) {
+    return new JdbcStateDatabase(system, url(settings), settings);
   }
 
   @Override

@@ -16,9 +16,8 @@ import java.util.List;
 record JournalSql(String insert, String insertTagged, String select, String selectFirstPages) {
 
   /**
-   * The primary key refuses an actor that is behind only as long as the events that it has missed
-   * are not deleted. The last one never is: so an event that does not come after it gets no number,
-   * which the table refuses.
+   * An event of a write that does not continue at the actor's highest stored number gets no number,
+   * which the table rejects. Deleting events always keeps the last row, so that number is reliable.
    */
   private static final String INSERT =
       """
@@ -26,14 +25,14 @@ record JournalSql(String insert, String insertTagged, String select, String sele
           {adapterManifest}, {eventSerId}, {eventSerManifest}, {eventPayload},
           {metaSerId}, {metaSerManifest}, {metaPayload}, {deleted})
         SELECT e.id,
-          CASE WHEN e.number > coalesce((SELECT max(j.{sequenceNumber}) FROM {event_journal} j
+          CASE WHEN e.expected = coalesce((SELECT max(j.{sequenceNumber}) FROM {event_journal} j
             WHERE j.{persistenceId} = e.id), 0) THEN e.number END,
           e.writer, e.at, e.adapter, e.serializer, e.manifest, e.bytes,
           e.meta_serializer, e.meta_manifest, e.meta_bytes, false
         FROM unnest([varchar], [bigint], [varchar], [bigint], [varchar],
-            [int], [varchar], [bytea], [int], [varchar], [bytea])
+            [int], [varchar], [bytea], [int], [varchar], [bytea], [bigint])
           AS e(id, number, writer, at, adapter,
-            serializer, manifest, bytes, meta_serializer, meta_manifest, meta_bytes)
+            serializer, manifest, bytes, meta_serializer, meta_manifest, meta_bytes, expected)
       """;
 
   private static final String INSERT_TAGGED =

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.state.BatchingJournal.Insert;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.ReadAhead.Page;
 import java.sql.Connection;
@@ -17,11 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores and reads rows of a journal in PostgreSQL, each time with one round trip. Blocks. */
 final class JournalTable {
-
-  /** SQL states: a null where none may be, and a key that is there already. */
-  private static final String NO_NUMBER = "23502";
-
-  private static final String NUMBER_TAKEN = "23505";
 
   /** A request for an actor's events, starting at a sequence number. */
   record Recovery(String persistenceId, long from) {}
@@ -40,7 +36,8 @@ final class JournalTable {
    * @return how many they are
    */
   @CanIgnoreReturnValue
-  int insert(Connection connection, List<JournalRow> rows) throws SQLException {
+  int insert(Connection connection, List<Insert> events) throws SQLException {
+    List<JournalRow> rows = events.stream().map(Insert::row).toList();
     List<Tag> tags = new ArrayList<>();
     rows.forEach(row -> row.tags().forEach(name -> tags.add(new Tag(row, name))));
     try (PreparedStatement insert =
@@ -53,6 +50,7 @@ final class JournalTable {
       columns.add("varchar", rows, JournalRow::adapterManifest, new String[rows.size()]);
       columns.addValues(rows, JournalRow::event);
       columns.addValues(rows, JournalRow::metadata);
+      columns.add("int8", events, Insert::expectedHighest, new Long[rows.size()]);
       if (!tags.isEmpty()) {
         columns.add("varchar", tags, tag -> tag.row().persistenceId(), new String[tags.size()]);
         columns.add("int8", tags, tag -> tag.row().sequenceNumber(), new Long[tags.size()]);
@@ -61,17 +59,9 @@ final class JournalTable {
       insert.executeUpdate();
       return rows.size();
     } catch (SQLException failed) {
-      throw explained(failed);
+      // The database's own message would bring the event's content into logs.
+      throw SqlErrors.violatesConstraint(failed) ? SqlErrors.sequenceConflict() : failed;
     }
-  }
-
-  /** Without the database's own words, which would bring the event's content into logs. */
-  private static SQLException explained(SQLException failed) {
-    String state = failed.getSQLState();
-    return NO_NUMBER.equals(state) || NUMBER_TAKEN.equals(state)
-        ? new SQLException(
-            "Another actor of this key has stored events since this one recovered", state)
-        : failed;
   }
 
   /** The first of an actor's events from one number to another, both included. */

@@ -1,13 +1,7 @@
 package io.actormesh.state;
 
-import java.util.Map;
-
 /** The settings of the mesh's connections to PostgreSQL. */
 final class PostgresSession {
-
-  /** How long it may take to be connected to, and to answer; in seconds. */
-  static final Map<String, String> TIMES =
-      Map.of("connectTimeout", "2", "socketTimeout", "10", "tcpKeepAlive", "true");
 
   /**
    * For a table that is almost empty PostgreSQL plans to read all of it, and keeps that plan until

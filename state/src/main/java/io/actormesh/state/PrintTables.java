@@ -19,6 +19,6 @@ public final class PrintTables {
       System.err.println("Name one database: " + Database.names());
       System.exit(2);
     }
-    System.out.println(Tables.script(database.orElseThrow()));
+    System.out.println(Schema.all(database.orElseThrow()));
   }
 }

@@ -13,146 +13,189 @@ import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps reminders in a table of their own beside events and states. Thread-safe. */
+/** Stores reminders in their own table, with their own connection pool. Thread-safe. */
 final class ReminderTable implements ReminderStore {
 
   static final String NAME = "actormesh_reminder";
 
-  private static final String THIS = " WHERE service = ? AND actor_key = ? AND name = ?";
+  private static final String BY_NAME = " WHERE service = ? AND actor_key = ? AND name = ?";
 
-  /** Unless its actor has set it anew meanwhile. */
-  private static final String UNCHANGED = THIS + " AND due = ? AND next_try = ?";
+  /** Does not match if the actor has set the reminder again since it was read. */
+  private static final String UNCHANGED = BY_NAME + " AND due = ? AND next_try = ?";
 
-  private static final int CONNECTIONS = 4;
+  private static final String SELECT =
+      "SELECT service, actor_key, name, due, every, next_try, failures, message_type, message FROM "
+          + NAME
+          + " WHERE service = ?";
+
+  /** Both statements take the same parameters in the same order. */
+  private static final String REPLACE =
+      "UPDATE "
+          + NAME
+          + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?"
+          + BY_NAME;
+
+  private static final String INSERT =
+      "INSERT INTO "
+          + NAME
+          + " (due, every, next_try, failures, message_type, message, service, actor_key, name)"
+          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+
+  private static final int MAX_CONNECTIONS = 4;
   private static final int CONNECT_MILLIS = 2000;
 
-  private final HikariDataSource database;
+  private final HikariDataSource pool;
 
-  private ReminderTable(HikariDataSource database) {
-    this.database = database;
+  private ReminderTable(HikariDataSource pool) {
+    this.pool = pool;
   }
 
-  /** One with connections of its own, none of which is opened before it is needed. */
+  /** Returns a table whose pool opens no connection before one is needed. */
   static ReminderTable of(String url, StateSettings settings) {
-    Database kind = Database.of(url).orElseThrow();
+    Database database = Database.of(url).orElseThrow();
     HikariConfig pool = new HikariConfig();
     pool.setPoolName("actormesh-reminders");
-    pool.setJdbcUrl(url);
-    pool.setDriverClassName(kind.driver());
+    pool.setJdbcUrl(StateDriver.wrap(url));
+    pool.setDriverClassName(StateDriver.class.getName());
     pool.setUsername(settings.user());
     pool.setPassword(settings.password());
-    pool.setMaximumPoolSize(Math.min(CONNECTIONS, settings.connections()));
+    pool.setMaximumPoolSize(Math.min(MAX_CONNECTIONS, settings.connections()));
     pool.setMinimumIdle(0);
     pool.setConnectionTimeout(CONNECT_MILLIS);
-    // One that is away when the node starts may be there a moment later.
+    // The database may start after the node.
     pool.setInitializationFailTimeout(-1);
-    if (kind == Database.POSTGRESQL) {
-      PostgresSession.TIMES.forEach(pool::addDataSourceProperty);
-      // Plans each statement anew: one that was made for an empty table may take the wrong index.
+    Connections.properties(database, settings).forEach(pool::addDataSourceProperty);
+    if (database == Database.POSTGRESQL) {
+      // A plan that was made for an empty table may use the wrong index, so none is cached.
       pool.addDataSourceProperty("prepareThreshold", "0");
     }
     return new ReminderTable(new HikariDataSource(pool));
   }
 
-  private interface Work<T> {
-    T with(Connection connection) throws SQLException;
-  }
-
-  private <T> T run(Work<T> work) {
-    try (Connection connection = database.getConnection()) {
-      return work.with(connection);
-    } catch (SQLException failed) {
-      throw new IllegalStateException("The reminders' table: " + failed.getMessage(), failed);
-    }
-  }
-
-  private static int update(Connection connection, String sql, Object... values)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) {
-        if (values[i] instanceof ByteString bytes) {
-          statement.setBytes(i + 1, bytes.toArrayUnsafe());
-        } else {
-          statement.setObject(i + 1, values[i]);
-        }
-      }
-      return statement.executeUpdate();
-    }
-  }
-
+  /** Uses an update and an insert, because the databases share no syntax for an upsert. */
   @Override
   public void put(StoredReminder reminder) {
-    run(
-        connection -> {
-          connection.setAutoCommit(false);
-          try {
-            delete(connection, reminder.service(), reminder.key(), reminder.name());
-            int added = insert(connection, reminder);
-            connection.commit();
-            return added;
-          } finally {
-            connection.rollback();
-            connection.setAutoCommit(true);
-          }
-        });
-  }
-
-  private static int delete(Connection connection, String service, String key, String name)
-      throws SQLException {
-    return update(connection, "DELETE FROM " + NAME + THIS, service, key, name);
-  }
-
-  private static int insert(Connection connection, StoredReminder reminder) throws SQLException {
-    return update(
-        connection,
-        "INSERT INTO "
-            + NAME
-            + " (service, actor_key, name, due, every, next_try, failures, message_type, message)"
-            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        reminder.service(),
-        reminder.key(),
-        reminder.name(),
-        reminder.dueMillis(),
-        reminder.everyMillis(),
-        reminder.tryMillis(),
-        reminder.failures(),
-        reminder.type(),
-        reminder.message());
+    Object[] values = {
+      reminder.dueMillis(),
+      reminder.everyMillis(),
+      reminder.tryMillis(),
+      reminder.failures(),
+      reminder.type(),
+      reminder.message(),
+      reminder.service(),
+      reminder.key(),
+      reminder.name()
+    };
+    var unused =
+        run(
+            connection -> {
+              try {
+                return update(connection, REPLACE, values) > 0
+                    || update(connection, INSERT, values) > 0;
+              } catch (SQLException failed) {
+                // Another node has inserted the same reminder in between.
+                if (SqlErrors.violatesConstraint(failed)
+                    && update(connection, REPLACE, values) > 0) {
+                  return true;
+                }
+                throw failed;
+              }
+            });
   }
 
   @Override
-  public void remove(String service, String key, String name) {
-    run(connection -> delete(connection, service, key, name));
+  public boolean remove(String service, String key, String name) {
+    return run(
+            connection -> update(connection, "DELETE FROM " + NAME + BY_NAME, service, key, name))
+        > 0;
   }
 
   @Override
-  public List<StoredReminder> toSend(String service, long nowMillis, int most) {
+  public int removeAll(String service, String key) {
+    String sql = "DELETE FROM " + NAME + " WHERE service = ? AND actor_key = ?";
+    return run(connection -> update(connection, sql, service, key));
+  }
+
+  @Override
+  public List<StoredReminder> toSend(String service, long nowMillis, int limit) {
+    return select(" AND next_try <= ? ORDER BY next_try", limit, service, nowMillis);
+  }
+
+  @Override
+  public List<StoredReminder> recentlyDue(
+      String service, long afterMillis, long nowMillis, int limit) {
+    String recent = " AND next_try > ? AND next_try <= ? AND failures = 0 ORDER BY next_try DESC";
+    return select(recent, limit, service, afterMillis, nowMillis);
+  }
+
+  @Override
+  public List<StoredReminder> list(String service, String key, int limit) {
+    return key.isEmpty()
+        ? select(" ORDER BY due, actor_key, name", limit, service)
+        : select(" AND actor_key = ? ORDER BY due, name", limit, service, key);
+  }
+
+  @Override
+  public long countDueBefore(String service, long dueMillis, long latestTryMillis) {
+    String sql =
+        "SELECT count(*) FROM " + NAME + " WHERE service = ? AND next_try <= ? AND due < ?";
     return run(
         connection -> {
-          try (PreparedStatement query =
-              connection.prepareStatement(
-                  "SELECT actor_key, name, due, every, next_try, failures, message_type, message"
-                      + " FROM "
-                      + NAME
-                      + " WHERE service = ? AND next_try <= ? ORDER BY next_try")) {
-            query.setMaxRows(most);
-            query.setFetchSize(most);
-            query.setString(1, service);
-            query.setLong(2, nowMillis);
-            try (ResultSet rows = query.executeQuery()) {
-              List<StoredReminder> due = new ArrayList<>();
-              while (rows.next()) {
-                due.add(read(service, rows));
-              }
-              return due;
+          try (PreparedStatement query = connection.prepareStatement(sql)) {
+            bind(query, service, latestTryMillis, dueMillis);
+            try (ResultSet count = query.executeQuery()) {
+              return count.next() ? count.getLong(1) : 0;
             }
           }
         });
   }
 
-  private static StoredReminder read(String service, ResultSet row) throws SQLException {
+  @Override
+  public void change(StoredReminder reminder, @Nullable StoredReminder next) {
+    String sql;
+    List<Object> values = new ArrayList<>();
+    if (next == null) {
+      sql = "DELETE FROM " + NAME + UNCHANGED;
+    } else {
+      sql = "UPDATE " + NAME + " SET due = ?, next_try = ?, failures = ?" + UNCHANGED;
+      values.addAll(List.of(next.dueMillis(), next.tryMillis(), next.failures()));
+    }
+    values.addAll(
+        List.of(
+            reminder.service(),
+            reminder.key(),
+            reminder.name(),
+            reminder.dueMillis(),
+            reminder.tryMillis()));
+    var unused = run(connection -> update(connection, sql, values.toArray()));
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+  }
+
+  private List<StoredReminder> select(String condition, int limit, Object... values) {
+    return run(
+        connection -> {
+          try (PreparedStatement query = connection.prepareStatement(SELECT + condition)) {
+            query.setMaxRows(limit);
+            query.setFetchSize(limit);
+            bind(query, values);
+            List<StoredReminder> reminders = new ArrayList<>();
+            try (ResultSet rows = query.executeQuery()) {
+              while (rows.next()) {
+                reminders.add(read(rows));
+              }
+            }
+            return reminders;
+          }
+        });
+  }
+
+  private static StoredReminder read(ResultSet row) throws SQLException {
     return new StoredReminder(
-        service,
+        row.getString("service"),
         row.getString("actor_key"),
         row.getString("name"),
         row.getLong("due"),
@@ -163,67 +206,34 @@ final class ReminderTable implements ReminderStore {
         ByteString.fromArrayUnsafe(row.getBytes("message")));
   }
 
-  @Override
-  public void change(StoredReminder reminder, @Nullable StoredReminder next) {
-    run(
-        connection ->
-            next == null
-                ? update(
-                    connection,
-                    "DELETE FROM " + NAME + UNCHANGED,
-                    reminder.service(),
-                    reminder.key(),
-                    reminder.name(),
-                    reminder.dueMillis(),
-                    reminder.tryMillis())
-                : update(
-                    connection,
-                    "UPDATE " + NAME + " SET due = ?, next_try = ?, failures = ?" + UNCHANGED,
-                    next.dueMillis(),
-                    next.tryMillis(),
-                    next.failures(),
-                    reminder.service(),
-                    reminder.key(),
-                    reminder.name(),
-                    reminder.dueMillis(),
-                    reminder.tryMillis()));
+  private <T> T run(PooledStatements.Work<T> work) {
+    try (Connection connection = pool.getConnection()) {
+      return work.with(connection);
+    } catch (SQLException failed) {
+      if (SqlErrors.isReadOnly(failed)) {
+        // The server has become a standby. New connections find the primary.
+        pool.getHikariPoolMXBean().softEvictConnections();
+      }
+      throw new IllegalStateException(
+          "Cannot access the reminder table: " + SqlErrors.describe(failed), failed);
+    }
   }
 
-  @Override
-  public void close() {
-    database.close();
+  private static int update(Connection connection, String sql, Object... values)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bind(statement, values);
+      return statement.executeUpdate();
+    }
   }
 
-  /** The statements that make the table. */
-  static String script(Database database) {
-    String text = database == Database.ORACLE ? "VARCHAR2" : "VARCHAR";
-    String number = database == Database.ORACLE ? "NUMBER(19)" : "BIGINT";
-    String bytes =
-        switch (database) {
-          case POSTGRESQL -> "BYTEA";
-          case MYSQL, MARIADB -> "MEDIUMBLOB";
-          case SQLSERVER -> "VARBINARY(MAX)";
-          case H2, ORACLE -> "BLOB";
-        };
-    return """
-
-        CREATE TABLE actormesh_reminder (
-          service TEXT(100) NOT NULL,
-          actor_key TEXT(200) NOT NULL,
-          name TEXT(100) NOT NULL,
-          due NUMBER NOT NULL,
-          every NUMBER NOT NULL,
-          next_try NUMBER NOT NULL,
-          failures INTEGER NOT NULL,
-          message_type TEXT(255) NOT NULL,
-          message BYTES NOT NULL,
-          PRIMARY KEY (service, actor_key, name)
-        );
-
-        CREATE INDEX actormesh_reminder_next ON actormesh_reminder (service, next_try);
-        """
-        .replace("TEXT(", text + "(")
-        .replace("NUMBER NOT", number + " NOT")
-        .replace("BYTES NOT", bytes + " NOT");
+  private static void bind(PreparedStatement statement, Object... values) throws SQLException {
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] instanceof ByteString bytes) {
+        statement.setBytes(i + 1, bytes.toArrayUnsafe());
+      } else {
+        statement.setObject(i + 1, values[i]);
+      }
+    }
   }
 }

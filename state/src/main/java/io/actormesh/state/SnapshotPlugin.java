@@ -1,7 +1,11 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.state.StoringService;
+import java.io.NotSerializableException;
 import java.util.Optional;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -14,6 +18,7 @@ import scala.Option;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.OptionConverters;
 import scala.runtime.BoxedUnit;
+import scala.util.Try;
 import slick.jdbc.PostgresProfile;
 
 /**
@@ -59,6 +64,19 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   @Override
   public Future<BoxedUnit> saveAsync(SnapshotMetadata metadata, Object snapshot) {
-    return breaker.run(() -> super.saveAsync(metadata, snapshot));
+    ActorPath actor = context().sender().path();
+    return breaker.run(() -> StoringService.of(actor, () -> save(metadata, snapshot)));
+  }
+
+  private Future<BoxedUnit> save(SnapshotMetadata metadata, Object snapshot) {
+    // Pekko only logs this failure, so it must name the fix itself.
+    if (Try.apply(() -> serialization.findSerializerFor(snapshot)).isFailure()) {
+      return Futures.failed(
+          new NotSerializableException(
+              "Cannot store a snapshot of "
+                  + snapshot.getClass().getName()
+                  + ". Add this type to Placement.keyed(...).storing(...)"));
+    }
+    return super.saveAsync(metadata, snapshot);
   }
 }

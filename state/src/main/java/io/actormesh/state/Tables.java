@@ -1,33 +1,28 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.StateSettings;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
-import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tables that the plugin keeps events, snapshots and states in. */
+/**
+ * Creates and verifies the tables of events, snapshots, states and reminders. Its methods block.
+ */
 final class Tables {
 
   private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
 
   private static final String JOURNAL = "event_journal";
-  private static final String SNAPSHOTS = "snapshot";
 
-  /** H2's own number for files that another process has open. */
+  /** H2's error code for a database that another process has open. */
   private static final int IN_USE = 90_020;
+
+  /** Makes nodes that start together create the tables one after the other. The id is arbitrary. */
+  private static final String POSTGRESQL_LOCK = "SELECT pg_advisory_xact_lock(7355026)";
 
   private final String url;
   private final StateSettings settings;
@@ -39,11 +34,13 @@ final class Tables {
     this.database = Database.of(url).orElseThrow();
   }
 
-  /** Makes the tables if they are missing and may be made. */
+  /**
+   * Calls {@link #ensure} if the database is reachable. Otherwise the node's periodic check does so
+   * later, and reports the problem meanwhile.
+   */
   void prepare() {
-    try (Connection connection = connect()) {
-      create(connection, JOURNAL, pluginScript(database));
-      create(connection, ReminderTable.NAME, ReminderTable.script(database));
+    try (Connection connection = Connections.open(url, settings)) {
+      ensure(connection);
     } catch (SQLException failed) {
       if (failed.getErrorCode() == IN_USE && settings.embedded()) {
         throw new IllegalStateException(
@@ -53,56 +50,45 @@ final class Tables {
                 + " (actormesh.node.name, MESH_NODE), or another actormesh.state.directory",
             failed);
       }
-      LOG.warn(
-          "State is kept in {}, which cannot be used at present: {}. Calls that need it fail until"
-              + " it can",
-          settings,
-          failed.getMessage());
+      LOG.debug("Cannot prepare the tables in {} yet.", settings, failed);
     }
   }
 
-  /** Removes what an actor has stored that there will never be again. */
-  void forget(String persistenceId) {
-    try (Connection connection = connect()) {
-      for (String table : List.of(JOURNAL, SNAPSHOTS)) {
-        try (PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM " + table + " WHERE persistence_id = ?")) {
-          delete.setString(1, persistenceId);
-          delete.executeUpdate();
-        }
-      }
+  /**
+   * Creates the tables if they are missing and the settings allow it, and verifies them.
+   *
+   * @throws IllegalStateException if they cannot be used; the message has the fix
+   */
+  void ensure(Connection connection) throws SQLException {
+    create(connection, JOURNAL, Schema.persistence(database));
+    create(connection, ReminderTable.NAME, Schema.reminders(database));
+    if (database.isMySqlDialect()) {
+      Collations.require(connection, database);
+    }
+  }
+
+  /** Returns whether the tables exist. */
+  static boolean exist(Connection connection) throws SQLException {
+    return exists(connection, JOURNAL) && exists(connection, ReminderTable.NAME);
+  }
+
+  /**
+   * Uses a query, so that the name is resolved through the same schemas as in all other queries.
+   */
+  private static boolean exists(Connection connection, String table) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
+      return true;
     } catch (SQLException failed) {
-      LOG.debug("The events of {} stay.", persistenceId, failed);
-    }
-  }
-
-  private Connection connect() throws SQLException {
-    Properties properties = new Properties();
-    if (!settings.user().isEmpty()) {
-      properties.put("user", settings.user());
-      properties.put("password", settings.password());
-    }
-    if (database == Database.POSTGRESQL) {
-      properties.putAll(PostgresSession.TIMES);
-    }
-    return DriverManager.getConnection(url, properties);
-  }
-
-  private static boolean exist(Connection connection, String table) throws SQLException {
-    try (ResultSet found =
-        connection.getMetaData().getTables(connection.getCatalog(), null, "%", null)) {
-      while (found.next()) {
-        if (table.equalsIgnoreCase(found.getString("TABLE_NAME"))) {
-          return true;
-        }
+      if (SqlErrors.isMissingTable(failed)) {
+        return false;
       }
-      return false;
+      throw failed;
     }
   }
 
-  /** Makes what a script makes, unless one of its tables is there. */
   private void create(Connection connection, String table, String script) throws SQLException {
-    if (exist(connection, table)) {
+    if (exists(connection, table)) {
       return;
     }
     if (!settings.createsTables() || !database.plainScript()) {
@@ -116,36 +102,51 @@ final class Tables {
               + "' prints"
               + (database.plainScript() ? ", or set actormesh.state.create-tables = on" : ""));
     }
-    try (Statement statement = connection.createStatement()) {
-      for (String part : script.split(";", -1)) {
-        if (!part.isBlank()) {
-          statement.execute(part);
-        }
-      }
+    try {
+      var unused = Connections.inTransaction(connection, same -> run(same, script));
       LOG.info("Created the missing {} schema in {}", table, settings);
     } catch (SQLException failed) {
-      // Another node may be making them at the same time.
-      if (!exist(connection, table)) {
+      // Another node may have created them at the same time.
+      if (!exists(connection, table)) {
         throw new IllegalStateException(
-            "The tables for state cannot be made in " + settings + ": " + failed.getMessage(),
+            "Cannot create the state tables in " + settings + ": " + SqlErrors.describe(failed),
             failed);
       }
     }
   }
 
-  /** The script of all tables. */
-  static String script(Database database) {
-    return pluginScript(database) + ReminderTable.script(database);
+  private boolean run(Connection connection, String script) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      if (database == Database.POSTGRESQL) {
+        statement.execute(POSTGRESQL_LOCK);
+      }
+      for (String part : script.split(";", -1)) {
+        if (!part.isBlank()) {
+          statement.execute(part);
+        }
+      }
+      return true;
+    }
   }
 
-  private static String pluginScript(Database database) {
-    try (InputStream script = JdbcAsyncWriteJournal.class.getResourceAsStream(database.script())) {
-      if (script == null) {
-        throw new IllegalStateException(database.script() + " is not in pekko-persistence-jdbc");
-      }
-      return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+  /**
+   * Hides the events of a warm-up actor from all readers, and deletes its snapshots. Deleting the
+   * events would leave a gap in the journal's offsets, at which {@code eventsByTag} waits.
+   */
+  void discard(String persistenceId) {
+    try (Connection connection = Connections.open(url, settings);
+        PreparedStatement events =
+            connection.prepareStatement(
+                "UPDATE " + JOURNAL + " SET deleted = ? WHERE persistence_id = ?");
+        PreparedStatement snapshots =
+            connection.prepareStatement("DELETE FROM snapshot WHERE persistence_id = ?")) {
+      events.setBoolean(1, true);
+      events.setString(2, persistenceId);
+      events.executeUpdate();
+      snapshots.setString(1, persistenceId);
+      snapshots.executeUpdate();
+    } catch (SQLException failed) {
+      LOG.debug("Cannot discard the events of {}.", persistenceId, failed);
     }
   }
 }

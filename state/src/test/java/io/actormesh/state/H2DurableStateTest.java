@@ -23,7 +23,7 @@ class H2DurableStateTest extends DurableStateContract {
   @BeforeAll
   static void begin(@TempDir Path folder) throws SQLException {
     url = "jdbc:h2:file:" + folder.resolve("state");
-    run(Tables.script(Database.H2));
+    run(Schema.persistence(Database.H2));
     mesh = start("actormesh.state.url = \"" + url + "\"");
   }
 
@@ -50,10 +50,11 @@ class H2DurableStateTest extends DurableStateContract {
   }
 
   @Test
-  void theWarmUpLeavesNoEvents() throws SQLException {
+  void theWarmUpLeavesNoVisibleEvents() throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
-        ResultSet events = statement.executeQuery("select * from \"event_journal\"")) {
+        ResultSet events =
+            statement.executeQuery("select * from \"event_journal\" where not \"deleted\"")) {
       assertThat(events.next()).isFalse();
     }
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class PgBouncerTest {
 
-  private static final Path PAGE = Path.of("../docs/how-to/keep-an-actor-for-each-key.md");
+  private static final Path PAGE = Path.of("../docs/operations/databases.md");
   private static final int CARTS = 10;
 
   /** The driver names a statement when a connection runs it for the fifth time. */
@@ -61,7 +61,7 @@ class PgBouncerTest {
         pool.destroyForcibly().waitFor(10, SECONDS);
       }
 
-      assertThat(database.count("event_journal")).isEqualTo(CARTS * ROUNDS);
+      assertThat(database.count("event_journal where not deleted")).isEqualTo(CARTS * ROUNDS);
     }
   }
 

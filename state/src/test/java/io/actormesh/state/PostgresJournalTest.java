@@ -230,9 +230,12 @@ class PostgresJournalTest {
       table.insert(
           connection,
           List.of(
-              new JournalRow(
-                  "meta", 1, "w", 7, "v2", event, Value.of(9L, serialization), List.of()),
-              new JournalRow("meta", 2, "w", 8, "", event, null, List.of())));
+              new BatchingJournal.Insert(
+                  new JournalRow(
+                      "meta", 1, "w", 7, "v2", event, Value.of(9L, serialization), List.of()),
+                  0),
+              new BatchingJournal.Insert(
+                  new JournalRow("meta", 2, "w", 8, "", event, null, List.of()), 0)));
 
       assertThat(table.select(connection, "meta", 1, 2, PAGE))
           .map(row -> row.read(serialization))

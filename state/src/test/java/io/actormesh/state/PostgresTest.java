@@ -106,7 +106,7 @@ class PostgresTest {
     MeshFailure refused = failure(add("fenced"));
 
     assertThat(refused.code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
-    assertThat(refused).hasMessageContaining("Another actor of this key has stored events");
+    assertThat(refused).hasMessageContaining("another actor of this key has stored events");
     await().atMost(20, SECONDS).ignoreExceptions().until(() -> added("fenced").changes() >= 3);
     assertThat(added("fenced")).isEqualTo(new Contents(Map.of("tea", 4), 4));
   }

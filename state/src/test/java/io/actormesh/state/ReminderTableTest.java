@@ -88,7 +88,7 @@ class ReminderTableTest {
     long began = System.nanoTime();
     assertThatThrownBy(() -> store.remove("lease", "a", "x"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageStartingWith("The reminders' table: ");
+        .hasMessageStartingWith("Cannot access the reminder table: ");
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(20));
     store.close();
   }

@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
@@ -68,6 +69,12 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return first().external(service);
+  }
+
+  /** Returns the entity operations of a keyed service, through the first running node. */
+  @Override
+  public Entities entities(String service) {
+    return first().entities(service);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FieldPath;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
@@ -35,13 +36,21 @@ final class ReminderMessages<C> {
     this.field = field;
     for (Operation<C> operation : contract.operations()) {
       if (!operation.oneWay() && !operation.streamsArgument() && !operation.streamsReply()) {
-        byType.put(type(operation), new Kind<>(operation, new StoredCodec(operation.message())));
+        Kind<C> kind = new Kind<>(operation, new StoredCodec(operation.message()));
+        byType.put(type(operation), kind);
+        FormerNames.qualified(contract.name(), operation.messageType())
+            .forEach(former -> byType.putIfAbsent(VERSION + former, kind));
       }
     }
   }
 
   private String type(Operation<C> operation) {
     return VERSION + contract.name() + "/" + operation.name();
+  }
+
+  /** Returns whether the contract has a request that is stored under this type. */
+  boolean knows(String type) {
+    return byType.containsKey(type);
   }
 
   /** A message that is ready to be stored. */

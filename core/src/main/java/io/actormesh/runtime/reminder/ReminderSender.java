@@ -3,14 +3,13 @@ package io.actormesh.runtime.reminder;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.reminder.SendWindow.Lane;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -27,14 +26,15 @@ public final class ReminderSender<C> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReminderSender.class);
 
-  /** Calls at a time. */
-  private static final int MOST = 500;
+  /** A reminder that has been due for this long is overdue. */
+  public static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+
+  /** The express lane takes the reminders that have become due within this time. */
+  private static final Duration RECENT = Duration.ofSeconds(2);
 
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration LAST_RETRY = Duration.ofHours(1);
   private static final int DOUBLINGS = 12;
-
-  private record Id(String key, String name) {}
 
   private final ServiceClient<C> client;
   private final ReminderMessages<C> messages;
@@ -42,7 +42,7 @@ public final class ReminderSender<C> {
   private final Executor blocking;
   private final InstantSource clock;
   private final BooleanSupplier inCharge;
-  private final Set<Id> underWay = ConcurrentHashMap.newKeySet();
+  private final SendWindow window = new SendWindow();
   private final AtomicBoolean reading = new AtomicBoolean();
   private final FailedReminders failures = new FailedReminders();
   private volatile boolean more;
@@ -72,6 +72,28 @@ public final class ReminderSender<C> {
 
   /** Sends what is due, if there is any; returns at once. To be called about every second. */
   public void look() {
+    window.tick();
+    poll();
+  }
+
+  /** Returns whether this node sends the service's reminders at the moment. */
+  public boolean inCharge() {
+    return inCharge.getAsBoolean();
+  }
+
+  /** Returns whether a reminder of this type can be delivered. */
+  public boolean canDeliver(String type) {
+    return messages.knows(type);
+  }
+
+  /** Returns the number of reminders that have been due for {@link #OVERDUE_AFTER}. Blocks. */
+  public long countOverdue() {
+    long now = clock.millis();
+    return store.countDueBefore(
+        client.contract().name(), now - OVERDUE_AFTER.toMillis(), now + LAST_RETRY.toMillis());
+  }
+
+  private void poll() {
     if (inCharge.getAsBoolean() && reading.compareAndSet(false, true)) {
       blocking.execute(this::read);
     }
@@ -80,11 +102,21 @@ public final class ReminderSender<C> {
   private void read() {
     try {
       failures.tell(clock.millis());
-      int room = MOST - underWay.size();
-      List<StoredReminder> due =
-          room <= 0 ? List.of() : store.toSend(client.contract().name(), clock.millis(), MOST);
-      more = due.size() == MOST;
-      due.forEach(this::send);
+      String service = client.contract().name();
+      long now = clock.millis();
+      // The queries also return the reminders that are in flight.
+      if (window.free(Lane.MAIN) > 0) {
+        int limit = window.inFlight() + window.free(Lane.MAIN);
+        List<StoredReminder> due = store.toSend(service, now, limit);
+        more = due.size() == limit;
+        due.forEach(reminder -> send(Lane.MAIN, reminder));
+      }
+      if (more && window.free(Lane.EXPRESS) > 0) {
+        int limit = window.inFlight() + window.free(Lane.EXPRESS);
+        store
+            .recentlyDue(service, now - RECENT.toMillis(), now, limit)
+            .forEach(reminder -> send(Lane.EXPRESS, reminder));
+      }
       away = false;
     } catch (RuntimeException failed) {
       if (!away) {
@@ -99,9 +131,8 @@ public final class ReminderSender<C> {
     }
   }
 
-  private void send(StoredReminder reminder) {
-    Id id = new Id(reminder.key(), reminder.name());
-    if (!underWay.add(id)) {
+  private void send(Lane lane, StoredReminder reminder) {
+    if (!window.tryAcquire(lane, reminder.key(), reminder.name())) {
       return;
     }
     try {
@@ -109,22 +140,24 @@ public final class ReminderSender<C> {
       var unused =
           client
               .call(stored.operation(), stored.message(), CallOptions.DEFAULT)
-              .whenCompleteAsync((reply, failure) -> ended(id, reminder, failure), blocking);
+              .whenCompleteAsync((reply, failure) -> ended(lane, reminder, failure), blocking);
     } catch (RuntimeException impossible) {
-      ended(id, reminder, impossible);
+      ended(lane, reminder, impossible);
     }
   }
 
-  private void ended(Id id, StoredReminder reminder, @Nullable Throwable failure) {
+  private void ended(Lane lane, StoredReminder reminder, @Nullable Throwable failure) {
     try {
       store.change(reminder, next(reminder, failure));
     } catch (RuntimeException failed) {
-      LOG.debug("Reminder {} is sent again, as it could not be changed.", id, failed);
+      LOG.debug(
+          "Reminder {} could not be updated and will be sent again.", reminder.name(), failed);
     } finally {
-      underWay.remove(id);
+      window.release(reminder.key(), reminder.name());
     }
-    if (more && underWay.size() <= MOST / 2) {
-      look();
+    // Refilling in batches saves queries. The express lane is too small for that.
+    if (more && (lane == Lane.EXPRESS || window.free(Lane.MAIN) >= SendWindow.LANE_SIZE / 2)) {
+      poll();
     }
   }
 

@@ -14,7 +14,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>A reminder is a request of the contract. It comes at least once: until the actor has replied,
  * it is sent again, after 1 s at first and an hour at last. So reply when what it asks for is done
- * or stored, and let it do no harm when it comes twice. Thread-safe.
+ * or stored, and let it do no harm when it comes twice.
+ *
+ * <p>The operations on the reminders of one key take effect in the order in which they are called
+ * on a node, so there is no need to wait for one before the next. Thread-safe.
  *
  * @param <C> the service's protocol
  */

@@ -6,9 +6,7 @@ import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -24,7 +22,7 @@ public final class StoredReminders<C> implements Reminders<C> {
   private final String service;
   private final ReminderMessages<C> messages;
   private final ReminderStore store;
-  private final Executor blocking;
+  private final OrderedWrites writes;
   private final InstantSource clock;
   private final ActorRef<?> ignored;
 
@@ -32,20 +30,19 @@ public final class StoredReminders<C> implements Reminders<C> {
    * The reminders of a service.
    *
    * @param field the component of its messages that has the key
-   * @param blocking runs what waits for the store
    * @param ignored stands for replies that are not known yet
    */
   public StoredReminders(
       ServiceContract<C> contract,
       String field,
       ReminderStore store,
-      Executor blocking,
+      OrderedWrites writes,
       InstantSource clock,
       ActorRef<?> ignored) {
     this.service = contract.name();
     this.messages = new ReminderMessages<>(contract, field);
     this.store = store;
-    this.blocking = blocking;
+    this.writes = writes;
     this.clock = clock;
     this.ignored = ignored;
   }
@@ -81,16 +78,22 @@ public final class StoredReminders<C> implements Reminders<C> {
             0,
             encoded.type(),
             encoded.bytes());
-    return run(() -> store.put(reminder));
+    return run(encoded.key(), () -> store.put(reminder));
   }
 
   @Override
   public CompletionStage<Done> cancel(String key, String name) {
-    return run(() -> store.remove(service, key, requireName(name)));
+    return run(key, () -> store.remove(service, key, requireName(name)));
   }
 
-  private CompletionStage<Done> run(Runnable task) {
-    return CompletableFuture.runAsync(task, blocking).thenApply(done -> Done.getInstance());
+  private CompletionStage<Done> run(String key, Runnable task) {
+    return writes.submit(
+        service,
+        key,
+        () -> {
+          task.run();
+          return Done.getInstance();
+        });
   }
 
   private static String requireName(String name) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +40,30 @@ public interface ReminderStore extends AutoCloseable {
   /** Keeps a reminder, in place of the one of that name, if there is one. */
   void put(StoredReminder reminder);
 
-  /** Forgets a reminder, if there is one. */
-  void remove(String service, String key, String name);
+  /** Deletes a reminder, and returns whether it existed. */
+  @CanIgnoreReturnValue
+  boolean remove(String service, String key, String name);
+
+  /** Deletes all reminders of a key, and returns their number. */
+  int removeAll(String service, String key);
+
+  /**
+   * Returns reminders in the order of their due times.
+   *
+   * @param key an empty string for all keys
+   */
+  List<StoredReminder> list(String service, String key, int limit);
+
+  /** Returns the reminders that became due in a period and have never failed, newest first. */
+  List<StoredReminder> recentlyDue(String service, long afterMillis, long nowMillis, int limit);
+
+  /**
+   * Returns the number of reminders that were due before a time.
+   *
+   * @param latestTryMillis an upper bound for their next attempts, which lets the query use an
+   *     index
+   */
+  long countDueBefore(String service, long dueMillis, long latestTryMillis);
 
   /** Those to be sent by now, the oldest first. */
   List<StoredReminder> toSend(String service, long nowMillis, int most);

@@ -35,6 +35,9 @@ public interface StateStore {
    */
   CompletionStage<Done> warmUp(ActorSystem<?> system, StateSettings settings, Duration time);
 
+  /** Returns direct access to the database of an actor system that uses this store. Blocks. */
+  StateDatabase database(ActorSystem<?> system, StateSettings settings);
+
   /** Where the store keeps reminders. Opens no connection before it is used. */
   ReminderStore reminders(StateSettings settings);
 }

@@ -15,28 +15,27 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.KeyedPlace;
 import io.actormesh.runtime.host.KeyedSettings;
+import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,9 +58,6 @@ final class KeyedServices {
   /** How long a node that starts waits until the keys of its services are on some node. */
   private static final Duration PLACED = Duration.ofSeconds(10);
 
-  /** The most of a node's warm-up that a slow database may take. */
-  private static final Duration STORE_WARM_UP = Duration.ofSeconds(10);
-
   private static final Duration LOOK = Duration.ofMillis(500);
 
   /**
@@ -75,7 +71,6 @@ final class KeyedServices {
           retry-interval = 500ms
           coordinator-failure-backoff = 100ms
           coordinator-state { write-majority-plus = 0, read-majority-plus = 0 }
-          least-shard-allocation-strategy.rebalance-relative-limit = 0.2
           """);
 
   private final ActorSystem<Void> system;
@@ -84,12 +79,11 @@ final class KeyedServices {
   private final Membership membership;
   private final NodeClients clients;
   private final HostedHealth health;
+  private final NodePersistence persistence;
   private final BiConsumer<Duration, Runnable> timer;
   private final MajorityLease lease;
   private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
-  private final List<Runnable> senders = new CopyOnWriteArrayList<>();
   private final AtomicBoolean watching = new AtomicBoolean();
-  private @Nullable CompletionStage<Done> warm;
 
   /**
    * None yet.
@@ -103,6 +97,7 @@ final class KeyedServices {
       Membership membership,
       NodeClients clients,
       HostedHealth health,
+      NodePersistence persistence,
       BiConsumer<Duration, Runnable> timer) {
     this.system = system;
     this.plan = plan;
@@ -110,6 +105,7 @@ final class KeyedServices {
     this.membership = membership;
     this.clients = clients;
     this.health = health;
+    this.persistence = persistence;
     this.timer = timer;
     this.lease = membership.lease();
   }
@@ -148,17 +144,15 @@ final class KeyedServices {
     var unusedAsItEndsWithTheRegistry = registry.subscribe(local::update);
     KeyedService service = new KeyedService(name, local);
     services.put(name, service);
-    clients
-        .reminders()
-        .sender(own.client(hosting.contract()), keys, place)
-        .ifPresent(sender -> senders.add(sender::look));
+    clients.reminders().addSender(own.client(hosting.contract()), keys, place);
+    persistence.serveEntities(hosting, own, place);
     attributes.holds(name, local::labels);
     watch();
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-    return CompletableFuture.runAsync(() -> prepare(name, place), blocking)
-        .thenCompose(prepared -> warmUp())
-        .thenCompose(
-            warm -> host.hostKeyed(hosting.contract(), place, key -> hosting.create(own, key)))
+    return CompletableFuture.runAsync(
+            () -> KeyedClash.check(name, place.partitions(), registry.snapshot()), blocking)
+        .thenCompose(checked -> persistence.prepare())
+        .thenCompose(prepared -> host.hostKeyed(hosting.contract(), place, factory(hosting, own)))
         .thenApplyAsync(
             hosted -> {
               KeyedClash.check(name, place.partitions(), membership.registry().snapshot());
@@ -197,27 +191,10 @@ final class KeyedServices {
         .completeOnTimeout(Done.getInstance(), PLACED.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void prepare(String service, KeyedPlace place) {
-    KeyedClash.check(service, place.partitions(), membership.registry().snapshot());
-    plan.state().store().ifPresent(store -> store.prepare(plan.settings().state()));
-  }
-
-  /** Once, whatever the number of services; a store that is away is no reason not to start. */
-  private synchronized CompletionStage<Done> warmUp() {
-    CompletionStage<Done> present = warm;
-    if (present == null) {
-      Duration time = Collections.min(List.of(plan.settings().warmUp(), STORE_WARM_UP));
-      present =
-          plan.state()
-              .store()
-              .map(store -> store.warmUp(system, plan.settings().state(), time))
-              .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()))
-              .toCompletableFuture()
-              .completeOnTimeout(
-                  Done.getInstance(), PLACED.plus(time).toMillis(), TimeUnit.MILLISECONDS);
-      warm = present;
-    }
-    return present;
+  private <C> Function<String, Behavior<C>> factory(Hosting<C> hosting, ServiceClients own) {
+    return plan.state().sharesTypes(hosting.contract().name())
+        ? key -> StoringService.marking(hosting.create(own, key))
+        : key -> hosting.create(own, key);
   }
 
   private KeyedSettings settings() {
@@ -233,11 +210,7 @@ final class KeyedServices {
   private ActorRef shards(String name, KeyedService service) {
     Config sharding = system.settings().config().getConfig("pekko.cluster.sharding");
     MoveLimit limit = new MoveLimit(settings().partitions(), plan.settings().drain().patience());
-    Config pace =
-        PACE.withValue("rebalance-interval", fromAnyRef(PartitionAllocation.LOOK))
-            .withValue(
-                "least-shard-allocation-strategy.rebalance-absolute-limit",
-                fromAnyRef(limit.usual()));
+    Config pace = PACE.withValue("rebalance-interval", fromAnyRef(PartitionAllocation.LOOK));
     ClusterShardingSettings settings =
         ClusterShardingSettings.create(pace.withFallback(sharding))
             .withRole(role(name))
@@ -258,7 +231,6 @@ final class KeyedServices {
         settings,
         new Partitions(),
         new PartitionAllocation(
-            sharded.defaultShardAllocationStrategy(settings),
             limit,
             this::state,
             () -> service.unsettled(membership.registry().snapshot()),
@@ -266,7 +238,7 @@ final class KeyedServices {
         PartitionPlace.Stop.NOW);
   }
 
-  /** That of the node of a shard region. */
+  /** Returns the state of a shard region's node. An unreachable node counts as not yet ready. */
   private NodeState state(ActorRef region) {
     Address address = region.path().address();
     RegistrySnapshot snapshot = membership.registry().snapshot();
@@ -276,6 +248,7 @@ final class KeyedServices {
             : address.host().get() + ":" + address.port().get();
     return snapshot.entries().values().stream()
         .filter(entry -> entry.id().address().equals(node))
+        .filter(entry -> !snapshot.unreachable().contains(entry.id()))
         .map(NodeEntry::state)
         .findAny()
         .orElse(NodeState.STARTING);
@@ -320,7 +293,7 @@ final class KeyedServices {
 
   private void look() {
     startMissing(membership.registry().snapshot(), false);
-    senders.forEach(Runnable::run);
+    clients.reminders().sendDue();
     timer.accept(LOOK, this::look);
   }
 

@@ -4,6 +4,7 @@ import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.OptionalInt;
@@ -54,6 +55,11 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return parts.externals().client(service);
+  }
+
+  @Override
+  public Entities entities(String service) {
+    return parts.entities(service);
   }
 
   /**

@@ -31,6 +31,7 @@ public final class MeshNodeBuilder {
   private final List<Hosting<?>> hostings = new ArrayList<>();
   private final List<ExposedService<?>> exposed = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
+  private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
   private final ApplicationConfig application = new ApplicationConfig();
   private Map<String, String> environment = System.getenv();
   private Consumer<String> observer = part -> {};
@@ -174,6 +175,19 @@ public final class MeshNodeBuilder {
     return this;
   }
 
+  /**
+   * Lets this node read a service's stored events with Pekko's read journal, whether or not it
+   * hosts that service. The node connects to the database of {@code actormesh.state}.
+   *
+   * @param service the name of the service
+   * @param types the types that the service lists in {@link KeyedPlacement#storing}
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder reading(String service, Class<?>... types) {
+    readTypes.put(service, List.of(types));
+    return this;
+  }
+
   /** The environment variables to use in place of the process's; only {@code MESH_*} are read. */
   @CanIgnoreReturnValue
   public MeshNodeBuilder environment(Map<String, String> variables) {
@@ -208,7 +222,8 @@ public final class MeshNodeBuilder {
     try {
       Externals.prepare();
       NodePlan plan =
-          NodePlan.of(application, environment, hostings, exposed, checks, openTelemetry);
+          NodePlan.of(
+              application, environment, hostings, readTypes, exposed, checks, openTelemetry);
       return NodeStart.start(plan, new StartedParts(observer));
     } finally {
       // This thread has needed the last of its classes, or will need no more.

@@ -3,14 +3,20 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.reminder.Reminders;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
 
 /** The clients of a node's services. */
-record NodeClients(Clients clients, Externals externals, NodeReminders reminders) {
+record NodeClients(
+    Clients clients,
+    Externals externals,
+    NodeReminders reminders,
+    Function<String, Entities> entities) {
 
   /** Those of one service: whatever it calls, it is the caller, not the node. */
   ServiceClients of(String service) {
@@ -31,6 +37,11 @@ record NodeClients(Clients clients, Externals externals, NodeReminders reminders
     @Override
     public ExternalClient external(String name) {
       return node.externals().client(name);
+    }
+
+    @Override
+    public Entities entities(String name) {
+      return node.entities().apply(name);
     }
 
     @Override

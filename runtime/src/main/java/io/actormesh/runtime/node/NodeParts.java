@@ -12,6 +12,7 @@ import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.link.LinkLoops;
@@ -214,5 +215,13 @@ final class NodeParts {
 
   ServiceHosting hosting() {
     return services.hosting();
+  }
+
+  StateHealth stateHealth() {
+    return services.stateHealth();
+  }
+
+  Entities entities(String service) {
+    return services.entities(service);
   }
 }

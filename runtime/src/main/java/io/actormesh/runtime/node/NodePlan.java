@@ -53,6 +53,7 @@ record NodePlan(
       ApplicationConfig given,
       Map<String, String> environment,
       List<Hosting<?>> described,
+      Map<String, List<Class<?>>> readTypes,
       List<ExposedService<?>> exposed,
       Map<String, Map<String, HealthCheck>> checks,
       @Nullable OpenTelemetry openTelemetry) {
@@ -104,7 +105,7 @@ record NodePlan(
         described.stream()
             .filter(hosting -> settings.node().services().includes(hosting.contract().name()))
             .toList();
-    StoredState state = StoredState.of(hostings, settings, application, findings);
+    StoredState state = StoredState.of(hostings, readTypes, settings, application, findings);
     findings.throwIfAny();
     return new NodePlan(
         application,

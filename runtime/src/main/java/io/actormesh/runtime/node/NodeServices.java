@@ -4,6 +4,8 @@ import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.host.CallContexts;
@@ -14,6 +16,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -29,6 +32,8 @@ final class NodeServices {
   private final HostedHealth health;
   private final SingletonServices singletons;
   private final KeyedServices keyed;
+  private final NodePersistence persistence;
+  private final Function<String, Entities> entities;
   private final ServiceHosting hosting;
 
   /** Starts the parts, and registers each as soon as it has started. */
@@ -56,9 +61,14 @@ final class NodeServices {
             node.ticker(),
             node.random(),
             node.callbacks().executor());
-    NodeClients callable =
-        new NodeClients(
-            clients, externals, new NodeReminders(node.actors(), plan, NodeSystem.clock()));
+    NodeReminders reminders = new NodeReminders(node.actors(), plan, NodeSystem.clock());
+    this.entities =
+        service ->
+            new RoutedEntities(node.actors(), network.membership().registry()::snapshot, service);
+    this.persistence =
+        new NodePersistence(
+            node.actors(), plan, network.host(), reminders, node::later, state::leaving);
+    NodeClients callable = new NodeClients(clients, externals, reminders, entities);
     this.health =
         started.add(
             "health checks",
@@ -82,6 +92,7 @@ final class NodeServices {
             network.membership(),
             callable,
             health,
+            persistence,
             node::later);
     this.hosting =
         new ServiceHosting(
@@ -170,5 +181,13 @@ final class NodeServices {
 
   ServiceHosting hosting() {
     return hosting;
+  }
+
+  StateHealth stateHealth() {
+    return persistence.health();
+  }
+
+  Entities entities(String service) {
+    return entities.apply(service);
   }
 }

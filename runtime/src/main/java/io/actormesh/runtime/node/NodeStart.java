@@ -176,6 +176,7 @@ final class NodeStart {
     node.metrics().callers(node.clients()::figures);
     node.metrics().externals(node.externals()::figures);
     node.metrics().served(node.host()::limits);
+    node.metrics().state(node.stateHealth()::snapshot);
     node.metrics().vitals(node.vitals()::figures);
     assembly.housekeeping().start();
     QuotaExchange.start(node.system(), registry::snapshot, node.quotas(), node.ticker());

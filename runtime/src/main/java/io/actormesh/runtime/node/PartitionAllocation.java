@@ -1,11 +1,14 @@
 package io.actormesh.runtime.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.membership.NodeState;
 import io.actormesh.runtime.call.Ticker;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,23 +17,21 @@ import java.util.function.IntSupplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ActorSystemDependentAllocationStrategy;
-import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import scala.collection.immutable.IndexedSeq;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Decides on which node each partition of a keyed service is. Those of a draining node go to the
- * others in turn; otherwise Pekko's own strategy evens the numbers out. A move begins only when
- * those before it are served again: sharding would let releases overtake allocations, and calls
- * would wait for the whole series.
+ * others in turn; otherwise the numbers are evened out, regardless of the nodes' versions. A move
+ * begins only when those before it are served again: sharding would let releases overtake
+ * allocations, and calls would wait for the whole series.
  */
 final class PartitionAllocation implements ActorSystemDependentAllocationStrategy {
 
   /** How often sharding asks which partitions are to move. */
   static final Duration LOOK = Duration.ofMillis(50);
 
-  private final ShardAllocationStrategy balance;
   private final MoveLimit limit;
   private final Function<ActorRef, NodeState> state;
   private final IntSupplier unsettled;
@@ -44,17 +45,11 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
   /**
    * The strategy of one service.
    *
-   * @param balance Pekko's own
    * @param state that of the node of a shard region
    * @param unsettled how many partitions callers find on no node, or on the one that they leave
    */
   PartitionAllocation(
-      ShardAllocationStrategy balance,
-      MoveLimit limit,
-      Function<ActorRef, NodeState> state,
-      IntSupplier unsettled,
-      Ticker ticker) {
-    this.balance = balance;
+      MoveLimit limit, Function<ActorRef, NodeState> state, IntSupplier unsettled, Ticker ticker) {
     this.limit = limit;
     this.state = state;
     this.unsettled = unsettled;
@@ -66,9 +61,6 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
   @Override
   public void start(ActorSystem system) {
     noneLeavingNanos = ticker.nowNanos();
-    if (balance instanceof ActorSystemDependentAllocationStrategy own) {
-      own.start(system);
-    }
   }
 
   @Override
@@ -76,10 +68,14 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
       ActorRef requester,
       String shard,
       scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> present) {
-    List<ActorRef> staying =
-        inState(NodeState.READY, CollectionConverters.asJava(present).keySet());
-    if (staying.isEmpty() || staying.size() == present.size()) {
-      return balance.allocateShard(requester, shard, present);
+    Map<ActorRef, IndexedSeq<String>> regions = CollectionConverters.asJava(present);
+    List<ActorRef> staying = inState(NodeState.READY, regions.keySet());
+    if (staying.isEmpty() || staying.size() == regions.size()) {
+      Comparator<ActorRef> preferred =
+          Comparator.<ActorRef, Boolean>comparing(
+                  region -> state.apply(region) == NodeState.DRAINING)
+              .thenComparing(byCount(regions));
+      return Future.successful(Collections.min(regions.keySet(), preferred));
     }
     // In turn: a node that has just started would get them all, and is the slowest yet.
     turns.keySet().retainAll(staying);
@@ -118,7 +114,7 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
       noneLeavingNanos = now;
     }
     if (settled && underWay == 0 && pace.mayEvenOut(now)) {
-      return balance.rebalance(present, moving);
+      return asScalaSet(surplus(regions));
     }
     List<String> waiting =
         left.stream()
@@ -126,8 +122,29 @@ final class PartitionAllocation implements ActorSystemDependentAllocationStrateg
             .filter(shard -> !moving.contains(shard))
             .toList();
     List<String> next = ready == 0 ? List.of() : handedOver(waiting, underWay, now);
-    return Future.successful(
-        scala.collection.immutable.Set$.MODULE$.from(CollectionConverters.asScala(next)));
+    return asScalaSet(next);
+  }
+
+  /** Returns partitions of the fullest node, if it has at least two more than the emptiest. */
+  private List<String> surplus(Map<ActorRef, IndexedSeq<String>> regions) {
+    if (regions.isEmpty()) {
+      return List.of();
+    }
+    IntSummaryStatistics counts =
+        regions.values().stream().mapToInt(IndexedSeq::size).summaryStatistics();
+    IndexedSeq<String> fullest =
+        Collections.max(regions.values(), Comparator.comparingInt(IndexedSeq::size));
+    int moves = Math.min(limit.usual(), (counts.getMax() - counts.getMin()) / 2);
+    return CollectionConverters.asJava(fullest).subList(0, moves);
+  }
+
+  private static Comparator<ActorRef> byCount(Map<ActorRef, IndexedSeq<String>> regions) {
+    return Comparator.comparingInt(region -> requireNonNull(regions.get(region)).size());
+  }
+
+  private static Future<scala.collection.immutable.Set<String>> asScalaSet(
+      List<String> partitions) {
+    return Future.successful(CollectionConverters.asScala(partitions).toSet());
   }
 
   /** Those of the partitions of draining nodes that are to move now. */

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 
@@ -30,5 +31,12 @@ public interface ServiceClients {
    */
   default <C> Reminders<C> reminders(ServiceContract<C> contract) {
     throw new UnsupportedOperationException("reminders of " + contract.name());
+  }
+
+  /**
+   * Returns the operations that list, inspect, passivate and erase the entities of a keyed service.
+   */
+  default Entities entities(String service) {
+    throw new UnsupportedOperationException("entities of " + service);
   }
 }

@@ -10,7 +10,9 @@ import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -33,13 +35,26 @@ record StoredState(List<StoredType> types, Optional<StateStore> store) {
       "Add <dependency><groupId>io.actormesh</groupId><artifactId>actormesh-state</artifactId>"
           + "<version>(that of actormesh-runtime)</version></dependency>";
 
+  /**
+   * Returns the state of a node.
+   *
+   * @param hostings the services that it hosts
+   * @param read the types of other services whose events it reads, by service
+   */
   static StoredState of(
-      List<Hosting<?>> hostings, NodeSettings settings, Config application, Findings findings) {
-    List<StoredType> types = new ArrayList<>();
+      List<Hosting<?>> hostings,
+      Map<String, List<Class<?>>> read,
+      NodeSettings settings,
+      Config application,
+      Findings findings) {
+    Map<String, List<Class<?>>> byService = new LinkedHashMap<>(read);
     for (Hosting<?> hosting : hostings) {
-      List<Class<?>> stored = hosting.keyed().map(KeyedPlacement::stored).orElse(List.of());
+      hosting.keyed().ifPresent(keyed -> byService.put(hosting.contract().name(), keyed.stored()));
+    }
+    List<StoredType> types = new ArrayList<>();
+    for (Map.Entry<String, List<Class<?>>> service : byService.entrySet()) {
       try {
-        types.addAll(StoredType.of(hosting.contract().name(), stored));
+        types.addAll(StoredType.of(service.getKey(), service.getValue()));
       } catch (ContractException wrong) {
         wrong
             .findings()
@@ -47,7 +62,7 @@ record StoredState(List<StoredType> types, Optional<StateStore> store) {
                 each ->
                     findings.add(
                         Finding.error(
-                            "types stored by " + hosting.contract().name(),
+                            "types stored by " + service.getKey(),
                             each.where(),
                             each.problem(),
                             each.fix())));
@@ -84,6 +99,22 @@ record StoredState(List<StoredType> types, Optional<StateStore> store) {
     for (String problem : store.get().problems(settings.state())) {
       findings.add(Finding.error("actormesh.state.url", "", problem, ""));
     }
+  }
+
+  /** Returns whether another service stores a class that this service stores. */
+  boolean sharesTypes(String service) {
+    return types.stream()
+        .filter(own -> own.service().equals(service))
+        .anyMatch(
+            own ->
+                types.stream()
+                    .anyMatch(other -> !other.service().equals(service) && overlap(own, other)));
+  }
+
+  private static boolean overlap(StoredType one, StoredType other) {
+    Class<?> first = one.shape().rawType();
+    Class<?> second = other.shape().rawType();
+    return first.isAssignableFrom(second) || second.isAssignableFrom(first);
   }
 
   /** Whether other nodes cannot read what is stored here. */

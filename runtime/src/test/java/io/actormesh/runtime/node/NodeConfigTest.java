@@ -20,7 +20,8 @@ class NodeConfigTest {
   private static boolean records(String settings) {
     ApplicationConfig application = new ApplicationConfig();
     application.add(ConfigFactory.parseString(settings));
-    NodePlan plan = NodePlan.of(application, Map.of(), List.of(), List.of(), Map.of(), null);
+    NodePlan plan =
+        NodePlan.of(application, Map.of(), List.of(), Map.of(), List.of(), Map.of(), null);
     return new NodeConfig(plan).system().getBoolean(FLIGHT_RECORDER);
   }
 }

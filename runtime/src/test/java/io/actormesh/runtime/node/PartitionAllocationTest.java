@@ -11,7 +11,6 @@ import java.util.Set;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.cluster.sharding.ShardCoordinator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import scala.collection.immutable.Map$;
@@ -27,12 +26,12 @@ class PartitionAllocationTest {
   private final ActorRef staying = Adapter.toClassic(KIT.createTestProbe().ref());
   private final ManualTicker ticker = new ManualTicker();
   private int unsettled;
+  private NodeState first = NodeState.DRAINING;
   private NodeState other = NodeState.READY;
   private final PartitionAllocation allocation =
       new PartitionAllocation(
-          ShardCoordinator.leastShardAllocationStrategy(1, 1),
           new MoveLimit(4, PATIENCE),
-          region -> region.equals(leaving) ? NodeState.DRAINING : other,
+          region -> region.equals(leaving) ? first : other,
           () -> unsettled,
           ticker);
 
@@ -72,6 +71,21 @@ class PartitionAllocationTest {
   void noneMovesToANodeThatIsNotReadyYet() {
     other = NodeState.STARTING;
     assertThat(next(List.of("0", "1", "2", "3"), List.of(), Set.of())).isEmpty();
+  }
+
+  @Test
+  void partitionsAreSpreadByCountBetweenReadyNodes() {
+    first = NodeState.READY;
+    List<String> all = List.of("0", "1", "2", "3");
+    assertThat(next(all, List.of(), Set.of()))
+        .as("the second node has just become ready")
+        .isEmpty();
+
+    ticker.advance(Duration.ofSeconds(5));
+
+    assertThat(next(List.of("0", "1"), List.of("2", "3"), Set.of())).isEmpty();
+    ticker.advance(Duration.ofSeconds(1));
+    assertThat(next(all, List.of(), Set.of())).containsExactly("0");
   }
 
   private Set<String> next(List<String> left, List<String> arrived, Set<String> moving) {

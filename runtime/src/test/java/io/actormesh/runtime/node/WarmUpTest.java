@@ -68,7 +68,7 @@ class WarmUpTest {
     Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
-        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+        NodePlan.of(new ApplicationConfig(), free, List.of(), Map.of(), List.of(), Map.of(), null);
     try {
       WarmUp.Node plain = new NodeParts(plan, started).warmUp();
       WarmUp.Node keyed =
@@ -96,7 +96,7 @@ class WarmUpTest {
     Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
-        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+        NodePlan.of(new ApplicationConfig(), free, List.of(), Map.of(), List.of(), Map.of(), null);
     try {
       WarmUp.start(
               new NodeParts(plan, started).warmUp(),
@@ -121,7 +121,7 @@ class WarmUpTest {
     Map<String, String> free = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
-        NodePlan.of(new ApplicationConfig(), free, List.of(), List.of(), Map.of(), null);
+        NodePlan.of(new ApplicationConfig(), free, List.of(), Map.of(), List.of(), Map.of(), null);
     try {
       WarmUp warmUp =
           WarmUp.start(

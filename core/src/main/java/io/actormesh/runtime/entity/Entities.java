@@ -1,0 +1,65 @@
+package io.actormesh.runtime.entity;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/**
+ * Manages the entities of one keyed service, from any node of the mesh. Thread-safe.
+ *
+ * <p>A stage fails with {@link IllegalArgumentException} if the request is wrong, and with {@link
+ * IllegalStateException} if a node or the database is unavailable. All methods can be retried.
+ *
+ * <p>To learn an entity's persistence id, a node creates its behavior and stops it before recovery.
+ * The service's factory therefore runs once for each of these calls that reads the database.
+ */
+public interface Entities {
+
+  /** The maximum page size. */
+  int MAX_LIMIT = 500;
+
+  /**
+   * Returns a page of the keys that have stored events or state, in the database's sort order. The
+   * service's persistence ids must end with the key.
+   *
+   * @param after the last key of the previous page, or an empty string for the first page
+   * @param limit from 1 to {@link #MAX_LIMIT}
+   * @return an empty list after the last page
+   */
+  CompletionStage<List<String>> keys(String after, int limit);
+
+  /**
+   * Returns a page of an entity's events, or its durable state as a single element. A page of large
+   * events can be shorter than the limit.
+   *
+   * @param from the first sequence number
+   * @param limit from 1 to {@link #MAX_LIMIT}
+   * @return an empty list after the last page
+   */
+  CompletionStage<List<EntityEvent>> events(String key, long from, int limit);
+
+  /**
+   * Stops an entity's actor once its calls have finished, or after 5 seconds. Its state remains,
+   * and the next call starts a new actor. Does nothing if the entity has no actor.
+   */
+  CompletionStage<Done> passivate(String key);
+
+  /**
+   * Passivates an entity and permanently deletes its events, snapshots, durable state and
+   * reminders. Calls that arrive meanwhile wait, and then find an empty entity.
+   *
+   * @return the number of deleted events, snapshots, states and reminders
+   */
+  CompletionStage<Integer> erase(String key);
+
+  /**
+   * Returns pending reminders in the order of their due times, so overdue ones come first.
+   *
+   * @param key an entity's key, or an empty string for the reminders of all entities
+   * @param limit from 1 to {@link #MAX_LIMIT}
+   */
+  CompletionStage<List<EntityReminder>> reminders(String key, int limit);
+
+  /** Deletes a reminder, and returns whether it existed. */
+  CompletionStage<Boolean> cancelReminder(String key, String name);
+}

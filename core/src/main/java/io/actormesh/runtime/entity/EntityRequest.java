@@ -1,0 +1,80 @@
+package io.actormesh.runtime.entity;
+
+import io.actormesh.membership.registry.ControlMessage;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * An operation of {@link Entities} on its way to a node that hosts the service. The class and
+ * component names are on the wire.
+ *
+ * @param key the entity's key; for {@link Action#KEYS}, the last key of the previous page
+ * @param name the name of a reminder, or an empty string
+ */
+public record EntityRequest(
+    Action action,
+    String service,
+    String key,
+    String name,
+    long from,
+    int limit,
+    ActorRef<Reply> replyTo)
+    implements ControlMessage {
+
+  /** The methods of {@link Entities}. */
+  public enum Action {
+    KEYS,
+    EVENTS,
+    PASSIVATE,
+    ERASE,
+    REMINDERS,
+    CANCEL_REMINDER
+  }
+
+  /** How a request ended. */
+  public enum Status {
+    OK,
+    /** The request is wrong. */
+    INVALID,
+    /** The database or the entity's behavior failed. */
+    FAILED,
+    /** The key has moved, so the request must be sent to its new node. */
+    MOVED
+  }
+
+  /**
+   * The reply to any action. Components that the action does not use are empty or zero.
+   *
+   * @param problem why the status is not {@link Status#OK}
+   * @param count the number of deleted rows
+   */
+  public record Reply(
+      Status status,
+      String problem,
+      List<String> keys,
+      List<EntityEvent> events,
+      List<EntityReminder> reminders,
+      int count)
+      implements ControlMessage {
+
+    static Reply failure(Status status, String problem) {
+      return new Reply(status, problem, List.of(), List.of(), List.of(), 0);
+    }
+
+    static Reply ofKeys(List<String> keys) {
+      return new Reply(Status.OK, "", keys, List.of(), List.of(), 0);
+    }
+
+    static Reply ofEvents(List<EntityEvent> events) {
+      return new Reply(Status.OK, "", List.of(), events, List.of(), 0);
+    }
+
+    static Reply ofReminders(List<EntityReminder> reminders) {
+      return new Reply(Status.OK, "", List.of(), List.of(), reminders, 0);
+    }
+
+    static Reply ofCount(int count) {
+      return new Reply(Status.OK, "", List.of(), List.of(), List.of(), count);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.actormesh.runtime.entity;
+
+import io.actormesh.runtime.entity.EntityRequest.Reply;
+import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.host.KeyedPlace;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Performs the entity operations of a keyed service on a node that hosts it.
+ *
+ * @param stored returns the service's stored data, or throws if it has none in {@code
+ *     actormesh.state}
+ * @param blocking runs database calls
+ */
+public record LocalEntities(KeyedPlace place, Supplier<StoredEntities> stored, Executor blocking) {
+
+  CompletionStage<Reply> serve(EntityRequest request) {
+    String key = request.key();
+    return switch (request.action()) {
+      case KEYS -> stored.get().keys(key, request.limit()).thenApply(Reply::ofKeys);
+      case EVENTS ->
+          stored.get().events(key, request.from(), request.limit()).thenApply(Reply::ofEvents);
+      case PASSIVATE -> whileStopped(key, () -> CompletableFuture.completedStage(0));
+      case ERASE -> erase(stored.get(), key);
+      case REMINDERS -> stored.get().reminders(key, request.limit()).thenApply(Reply::ofReminders);
+      case CANCEL_REMINDER ->
+          stored
+              .get()
+              .cancelReminder(key, request.name())
+              .thenApply(found -> Reply.ofCount(found ? 1 : 0));
+    };
+  }
+
+  private CompletionStage<Reply> erase(StoredEntities entities, String key) {
+    return whileStopped(key, () -> entities.erase(key));
+  }
+
+  private CompletionStage<Reply> whileStopped(String key, Supplier<CompletionStage<Integer>> task) {
+    Reply moved = Reply.failure(Status.MOVED, "The key is moving to another node");
+    if (!place.serves(key)) {
+      return CompletableFuture.completedStage(moved);
+    }
+    // If the key has moved meanwhile, its new actor may have recovered before the task ran.
+    return place
+        .whileStopped(key, blocking, task)
+        .thenApply(count -> place.serves(key) ? Reply.ofCount(count) : moved);
+  }
+}

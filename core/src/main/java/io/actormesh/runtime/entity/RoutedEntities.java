@@ -1,0 +1,161 @@
+package io.actormesh.runtime.entity;
+
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceInstance;
+import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.entity.EntityRequest.Action;
+import io.actormesh.runtime.entity.EntityRequest.Reply;
+import io.actormesh.runtime.entity.EntityRequest.Status;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.pattern.Patterns;
+
+/** Sends each operation to the node that holds its key, or to any node of the service. */
+public final class RoutedEntities implements Entities {
+
+  /** Covers the grace period of a busy actor and the database's statement timeout. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** A planned move of a partition takes a fraction of this. */
+  private static final int MAX_ATTEMPTS = 20;
+
+  private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+
+  private final ActorSystem<?> system;
+  private final Supplier<RegistrySnapshot> registry;
+  private final String service;
+
+  public RoutedEntities(
+      ActorSystem<?> system, Supplier<RegistrySnapshot> registry, String service) {
+    this.system = system;
+    this.registry = registry;
+    this.service = service;
+  }
+
+  @Override
+  public CompletionStage<List<String>> keys(String after, int limit) {
+    return send(Action.KEYS, after, "", 0, limit).thenApply(Reply::keys);
+  }
+
+  @Override
+  public CompletionStage<List<EntityEvent>> events(String key, long from, int limit) {
+    return send(Action.EVENTS, key, "", from, limit).thenApply(Reply::events);
+  }
+
+  @Override
+  public CompletionStage<Done> passivate(String key) {
+    return send(Action.PASSIVATE, key, "", 0, 1).thenApply(reply -> Done.getInstance());
+  }
+
+  @Override
+  public CompletionStage<Integer> erase(String key) {
+    return send(Action.ERASE, key, "", 0, 1).thenApply(Reply::count);
+  }
+
+  @Override
+  public CompletionStage<List<EntityReminder>> reminders(String key, int limit) {
+    return send(Action.REMINDERS, key, "", 0, limit).thenApply(Reply::reminders);
+  }
+
+  @Override
+  public CompletionStage<Boolean> cancelReminder(String key, String name) {
+    return send(Action.CANCEL_REMINDER, key, name, 0, 1).thenApply(reply -> reply.count() > 0);
+  }
+
+  private CompletionStage<Reply> send(
+      Action action, String key, String name, long from, int limit) {
+    Optional<String> problem = problem(action, key, name, limit);
+    if (problem.isPresent()) {
+      return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
+    }
+    boolean needsHolder = action == Action.PASSIVATE || action == Action.ERASE;
+    return attempt(
+            needsHolder ? Optional.of(key) : Optional.empty(),
+            replyTo -> new EntityRequest(action, service, key, name, from, limit, replyTo),
+            1)
+        .thenApply(RoutedEntities::orThrow);
+  }
+
+  private Optional<String> problem(Action action, String key, String name, int limit) {
+    if (limit < 1 || limit > MAX_LIMIT) {
+      return Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")");
+    }
+    if (action == Action.CANCEL_REMINDER && (name.isBlank() || name.length() > 100)) {
+      return Optional.of("name: '" + name + "' (expected: 1 to 100 characters)");
+    }
+    if (holders().isEmpty()) {
+      return Optional.of("service: " + service + " (expected: a keyed service that a node hosts)");
+    }
+    boolean keyOptional = action == Action.KEYS || action == Action.REMINDERS;
+    return keyOptional && key.isEmpty() ? Optional.empty() : HeldPartitions.problem("key", key);
+  }
+
+  private CompletionStage<Reply> attempt(
+      Optional<String> key, Function<ActorRef<Reply>, EntityRequest> request, int number) {
+    CompletionStage<Reply> reply =
+        holders().stream()
+            .filter(holder -> key.isEmpty() || holds(holder, key.get()))
+            .max(Comparator.comparing(ServiceInstance::selectable))
+            .map(holder -> ask(holder.nodeId().address(), request))
+            .orElseGet(
+                () ->
+                    CompletableFuture.completedStage(
+                        Reply.failure(Status.MOVED, "No node holds the key")));
+    return reply.thenCompose(
+        result ->
+            result.status() == Status.MOVED && number < MAX_ATTEMPTS
+                ? Patterns.after(RETRY_DELAY, system, () -> attempt(key, request, number + 1))
+                : CompletableFuture.completedStage(result));
+  }
+
+  private CompletionStage<Reply> ask(
+      String address, Function<ActorRef<Reply>, EntityRequest> request) {
+    String silent =
+        String.format(
+            Locale.ROOT,
+            "The node at %s did not reply within %d s, or runs a release without entity operations",
+            address,
+            TIMEOUT.toSeconds());
+    return new PeerActors<EntityRequest>(system, EntityServer.NAME)
+        .at(address)
+        .ask(request, TIMEOUT)
+        .exceptionally(timeout -> Reply.failure(Status.FAILED, silent));
+  }
+
+  private static Reply orThrow(Reply reply) {
+    return switch (reply.status()) {
+      case OK -> reply;
+      case INVALID -> throw new IllegalArgumentException(reply.problem());
+      case FAILED, MOVED ->
+          throw new IllegalStateException(reply.problem() + ". The request can be retried");
+    };
+  }
+
+  private List<ServiceInstance> holders() {
+    return registry.get().instances(service).stream()
+        .filter(each -> partitions(each).isPresent())
+        .toList();
+  }
+
+  private static boolean holds(ServiceInstance instance, String key) {
+    return partitions(instance)
+        .filter(held -> held.held().get(HeldPartitions.of(key, held.partitions())))
+        .isPresent();
+  }
+
+  private static Optional<HeldPartitions> partitions(ServiceInstance instance) {
+    return HeldPartitions.parse(
+        instance.instance().labels().getOrDefault(HeldPartitions.LABEL, ""));
+  }
+}

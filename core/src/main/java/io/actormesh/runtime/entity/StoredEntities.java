@@ -1,0 +1,171 @@
+package io.actormesh.runtime.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.reminder.OrderedWrites;
+import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateSerializer;
+import java.io.NotSerializableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+
+/**
+ * Reads and deletes what the entities of a keyed service have stored.
+ *
+ * @param persistenceIds returns the persistence id of a key's behavior, if it is persistent
+ * @param deliverable tests whether the service has a reminder message of a stored type
+ * @param blocking runs database calls
+ */
+public record StoredEntities(
+    String service,
+    Function<String, CompletionStage<Optional<String>>> persistenceIds,
+    StateDatabase database,
+    StateSerializer serializer,
+    ReminderStore reminderStore,
+    OrderedWrites reminderWrites,
+    Predicate<String> deliverable,
+    Executor blocking) {
+
+  /** A reply must fit into one cluster message, which has 256 KiB by default. */
+  private static final int MAX_PAGE_BYTES = 128 * 1024;
+
+  /** An estimate of the bytes that an element needs in addition to its texts. */
+  private static final int ELEMENT_OVERHEAD = 128;
+
+  /** Keys for learning the id prefix. A factory may insist on a number or on a UUID. */
+  private static final String NUMERIC_KEY = "735502673";
+
+  private static final String UUID_KEY = "73550267-0000-4000-8000-000000000000";
+
+  CompletionStage<List<String>> keys(String after, int limit) {
+    return idPrefix(NUMERIC_KEY)
+        .exceptionallyCompose(rejected -> idPrefix(UUID_KEY))
+        .thenApplyAsync(
+            prefix ->
+                database.persistenceIds(prefix, prefix + after, limit).stream()
+                    .map(id -> id.substring(prefix.length()))
+                    .toList(),
+            blocking)
+        .thenApply(keys -> page(keys, StoredEntities::bytes));
+  }
+
+  private CompletionStage<String> idPrefix(String key) {
+    return persistenceId(key)
+        .thenApply(
+            id -> {
+              if (!id.endsWith(key) || id.equals(key)) {
+                throw new IllegalArgumentException(
+                    "Cannot list the keys of "
+                        + service
+                        + ": its persistence id for the key "
+                        + key
+                        + " is '"
+                        + id
+                        + "' (expected: a constant prefix followed by the key)");
+              }
+              return id.substring(0, id.length() - key.length());
+            });
+  }
+
+  CompletionStage<List<EntityEvent>> events(String key, long from, int limit) {
+    return persistenceId(key)
+        .thenApplyAsync(
+            id -> database.read(id, from, limit).stream().map(this::event).toList(), blocking)
+        .thenApply(
+            events -> page(events, event -> bytes(event.json() + event.type() + event.problem())));
+  }
+
+  private EntityEvent event(StateDatabase.Row row) {
+    String problem;
+    try {
+      if (row.serializer() == StateSerializer.IDENTIFIER) {
+        String json = serializer.toJson(row.bytes().toArrayUnsafe(), row.manifest());
+        if (bytes(json) <= MAX_PAGE_BYTES) {
+          return new EntityEvent(row.sequenceNumber(), row.time(), row.manifest(), json, "");
+        }
+        problem =
+            "The value has " + bytes(json) + " bytes as JSON (maximum: " + MAX_PAGE_BYTES + ").";
+      } else {
+        problem =
+            "The value was stored by serializer " + row.serializer() + ", not as a stored type.";
+      }
+    } catch (NotSerializableException | CodecException unreadable) {
+      problem = String.valueOf(unreadable.getMessage());
+    }
+    return new EntityEvent(row.sequenceNumber(), row.time(), row.manifest(), "", problem);
+  }
+
+  /** Deletes the reminders first, so that none can revive the entity if the rest fails. */
+  CompletionStage<Integer> erase(String key) {
+    return persistenceId(key)
+        .thenCompose(
+            id ->
+                reminderWrites.submit(
+                    service,
+                    key,
+                    () -> reminderStore.removeAll(service, key) + database.erase(id)));
+  }
+
+  CompletionStage<List<EntityReminder>> reminders(String key, int limit) {
+    return CompletableFuture.supplyAsync(() -> reminderStore.list(service, key, limit), blocking)
+        .thenApply(stored -> stored.stream().map(this::reminder).toList())
+        .thenApply(
+            all ->
+                page(all, reminder -> bytes(reminder.key() + reminder.name() + reminder.type())));
+  }
+
+  private EntityReminder reminder(StoredReminder stored) {
+    return new EntityReminder(
+        stored.key(),
+        stored.name(),
+        Instant.ofEpochMilli(stored.dueMillis()),
+        Duration.ofMillis(stored.everyMillis()),
+        stored.failures(),
+        stored.type(),
+        deliverable.test(stored.type()));
+  }
+
+  CompletionStage<Boolean> cancelReminder(String key, String name) {
+    return reminderWrites.submit(service, key, () -> reminderStore.remove(service, key, name));
+  }
+
+  private CompletionStage<String> persistenceId(String key) {
+    String notPersistent =
+        "The behavior of "
+            + service
+            + " does not start as a persistent one, so its persistence id is unknown";
+    return persistenceIds
+        .apply(key)
+        .thenApply(id -> id.orElseThrow(() -> new IllegalArgumentException(notPersistent)));
+  }
+
+  /** Returns the first elements that fit into a reply, and at least one if there are any. */
+  private static <T> List<T> page(List<T> elements, ToIntFunction<T> size) {
+    List<T> page = new ArrayList<>();
+    long bytes = 0;
+    for (T element : elements) {
+      bytes += size.applyAsInt(element) + ELEMENT_OVERHEAD;
+      if (bytes > MAX_PAGE_BYTES && !page.isEmpty()) {
+        break;
+      }
+      page.add(element);
+    }
+    return page;
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(UTF_8).length;
+  }
+}

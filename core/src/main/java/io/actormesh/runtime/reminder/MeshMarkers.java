@@ -1,0 +1,53 @@
+package io.actormesh.runtime.reminder;
+
+import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Detects another mesh that runs the same service on the same database. Both would send its
+ * reminders and write the events of its keys.
+ *
+ * <p>The node that sends a service's reminders keeps a marker row up to date. Markers are stored as
+ * reminders of a name that no service can have, so they need no new table and are never sent.
+ */
+public final class MeshMarkers {
+
+  private static final String SERVICE = "$mesh";
+  private static final String TYPE = "1/marker";
+  private static final int MAX_MESHES = 10;
+
+  /** A marker that is older belongs to a mesh that has stopped or was renamed. */
+  private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+  private MeshMarkers() {}
+
+  /**
+   * Updates this mesh's marker for a service, and returns the names of the other meshes. Blocks.
+   */
+  public static List<String> update(
+      ReminderStore store, String mesh, String service, long nowMillis) {
+    store.put(
+        new StoredReminder(
+            SERVICE,
+            service,
+            mesh,
+            nowMillis,
+            0,
+            Long.MAX_VALUE,
+            0,
+            TYPE,
+            ByteString.fromString(mesh)));
+    List<StoredReminder> markers = store.list(SERVICE, service, MAX_MESHES);
+    long oldest = nowMillis - MAX_AGE.toMillis();
+    markers.stream()
+        .filter(marker -> marker.dueMillis() < oldest)
+        .forEach(marker -> store.change(marker, null));
+    return markers.stream()
+        .filter(marker -> marker.dueMillis() >= oldest && !marker.name().equals(mesh))
+        .map(StoredReminder::name)
+        .toList();
+  }
+}

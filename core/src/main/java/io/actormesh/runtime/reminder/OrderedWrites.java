@@ -1,0 +1,50 @@
+package io.actormesh.runtime.reminder;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Runs the reminder operations of each entity in the order in which they were submitted. Those of
+ * different entities run concurrently. Thread-safe.
+ */
+public final class OrderedWrites {
+
+  private record Entity(String service, String key) {}
+
+  private final Executor blocking;
+  private final ConcurrentMap<Entity, CompletableFuture<?>> last = new ConcurrentHashMap<>();
+
+  /**
+   * Creates an instance for all services of a node.
+   *
+   * @param blocking runs the operations
+   */
+  public OrderedWrites(Executor blocking) {
+    this.blocking = blocking;
+  }
+
+  /** Runs an operation when the entity's earlier ones have succeeded or failed. */
+  public <T> CompletionStage<T> submit(String service, String key, Supplier<T> operation) {
+    Entity entity = new Entity(service, key);
+    CompletableFuture<T> done = new CompletableFuture<>();
+    CompletableFuture<?> previous = last.put(entity, done);
+    var unused =
+        (previous == null ? CompletableFuture.completedFuture(true) : previous)
+            .handleAsync((result, failure) -> operation.get(), blocking)
+            .whenComplete(
+                (result, failure) -> {
+                  last.remove(entity, done);
+                  if (failure == null) {
+                    done.complete(result);
+                  } else {
+                    done.completeExceptionally(failure);
+                  }
+                });
+    // A copy, so that a caller who cancels it cannot release the next operation early.
+    return done.copy();
+  }
+}

@@ -1,0 +1,69 @@
+package io.actormesh.runtime.reminder;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits the reminders of a service that are in flight, in two lanes. Thread-safe.
+ *
+ * <p>The main lane sends the oldest reminders first. A reminder that gets no reply occupies its
+ * slot until its deadline, so many of them would delay all later ones. While the main lane is full,
+ * the express lane therefore sends those that have only just become due, newest first. It opens a
+ * few slots at a time, because those reminders may go unanswered too.
+ */
+final class SendWindow {
+
+  enum Lane {
+    MAIN,
+    EXPRESS
+  }
+
+  /** Both lanes together leave half of the default throttle.instance-in-flight to other calls. */
+  static final int LANE_SIZE = 128;
+
+  private static final int EXPRESS_SLOTS_PER_TICK = 8;
+
+  private record Id(String key, String name) {}
+
+  private final Map<Id, Lane> inFlight = new HashMap<>();
+  private int main;
+  private int express;
+  private int expressLimit;
+
+  /** Opens further express slots. Called about twice per second. */
+  synchronized void tick() {
+    expressLimit = Math.min(LANE_SIZE, express + EXPRESS_SLOTS_PER_TICK);
+  }
+
+  synchronized int inFlight() {
+    return inFlight.size();
+  }
+
+  synchronized int free(Lane lane) {
+    return lane == Lane.MAIN ? LANE_SIZE - main : Math.max(0, expressLimit - express);
+  }
+
+  /** Takes a slot, and returns false if the lane is full or the reminder is already in flight. */
+  synchronized boolean tryAcquire(Lane lane, String key, String name) {
+    if (free(lane) == 0 || inFlight.putIfAbsent(new Id(key, name), lane) != null) {
+      return false;
+    }
+    count(lane, 1);
+    return true;
+  }
+
+  synchronized void release(String key, String name) {
+    Lane lane = inFlight.remove(new Id(key, name));
+    if (lane != null) {
+      count(lane, -1);
+    }
+  }
+
+  private void count(Lane lane, int change) {
+    if (lane == Lane.MAIN) {
+      main += change;
+    } else {
+      express += change;
+    }
+  }
+}

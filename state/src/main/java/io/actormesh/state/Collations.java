@@ -1,0 +1,67 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that the tables of MariaDB or MySQL distinguish all keys. With the default collation,
+ * "ann", "Ann", "änn" and "ann " are equal, and would share one state.
+ */
+final class Collations {
+
+  private static final String CONFUSING_TABLES =
+      """
+      SELECT DISTINCT table_name FROM information_schema.columns
+        WHERE table_schema = DATABASE()
+          AND table_name IN ('event_journal', 'event_tag', 'snapshot', 'actormesh_reminder')
+          AND column_name IN ('persistence_id', 'tag', 'actor_key', 'name')
+          AND collation_name NOT IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin')
+        ORDER BY table_name
+      """;
+
+  private Collations() {}
+
+  /**
+   * Checks the tables.
+   *
+   * @throws IllegalStateException with the statements that correct them
+   */
+  static void require(Connection connection, Database database) throws SQLException {
+    List<String> fixes = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet tables = statement.executeQuery(CONFUSING_TABLES)) {
+      while (tables.next()) {
+        fixes.add(fix(tables.getString(1), database));
+      }
+    }
+    if (!fixes.isEmpty()) {
+      throw new IllegalStateException(
+          "The collation of the state tables treats different keys, such as 'ann' and 'Ann', as equal,"
+              + " so their entities would share one state. Run: "
+              + String.join(" ", fixes));
+    }
+  }
+
+  /** The same table rewrite also lifts the 64 KB limit of the plugin's payload columns. */
+  private static String fix(String table, Database database) {
+    String payloads =
+        switch (table) {
+          case "event_journal" ->
+              ", MODIFY event_payload LONGBLOB NOT NULL, MODIFY meta_payload LONGBLOB";
+          case "snapshot" ->
+              ", MODIFY snapshot_payload LONGBLOB NOT NULL, MODIFY meta_payload LONGBLOB";
+          default -> "";
+        };
+    return String.format(
+        Locale.ROOT,
+        "ALTER TABLE %s CONVERT TO CHARACTER SET utf8mb4 COLLATE %s%s;",
+        table,
+        Schema.binaryCollation(database),
+        payloads);
+  }
+}

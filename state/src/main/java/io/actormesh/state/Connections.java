@@ -1,0 +1,80 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.StateSettings;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+
+/** The connection properties that all connections of a node share. */
+final class Connections {
+
+  /**
+   * The timeouts are in seconds. With several hosts in the URL, the driver would also accept a
+   * standby, and the pool would keep that connection. Parameters of the URL override these.
+   */
+  private static final Map<String, String> POSTGRESQL =
+      Map.of(
+          "connectTimeout",
+          "2",
+          "socketTimeout",
+          "10",
+          "tcpKeepAlive",
+          "true",
+          "targetServerType",
+          "primary");
+
+  /** The timeouts are in milliseconds. */
+  private static final Map<String, String> MARIADB =
+      Map.of("connectTimeout", "2000", "socketTimeout", "10000");
+
+  private Connections() {}
+
+  /** Returns the properties for {@link StateDriver}, without the user and password. */
+  static Map<String, String> properties(Database database, StateSettings settings) {
+    Map<String, String> properties = new HashMap<>();
+    if (database == Database.POSTGRESQL) {
+      properties.putAll(POSTGRESQL);
+    } else if (database.isMySqlDialect()) {
+      properties.putAll(MARIADB);
+    }
+    settings
+        .passwordFile()
+        .ifPresent(file -> properties.put(StateDriver.PASSWORD_FILE, file.toString()));
+    return properties;
+  }
+
+  /** Opens a connection outside of any pool. */
+  static Connection open(String url, StateSettings settings) throws SQLException {
+    Properties properties = new Properties();
+    properties.putAll(properties(Database.of(url).orElseThrow(), settings));
+    if (!settings.user().isEmpty()) {
+      properties.put("user", settings.user());
+    }
+    if (!settings.password().isEmpty()) {
+      properties.put("password", settings.password());
+    }
+    return StateDriver.open(url, properties);
+  }
+
+  /** Runs statements in one transaction on a connection that otherwise commits each. */
+  static <T> T inTransaction(Connection connection, PooledStatements.Work<T> work)
+      throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      T result = work.with(connection);
+      connection.commit();
+      connection.setAutoCommit(true);
+      return result;
+    } catch (SQLException | RuntimeException failure) {
+      try {
+        connection.rollback();
+        connection.setAutoCommit(true);
+      } catch (SQLException broken) {
+        failure.addSuppressed(broken);
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import io.actormesh.runtime.state.StateDatabase.Row;
+import io.actormesh.state.JournalRow.Value;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Lists, reads and deletes what entities have stored in the JDBC plugin's tables. Its methods
+ * block.
+ */
+final class EntityTables {
+
+  private static final String IDS =
+      """
+      (SELECT DISTINCT {persistenceId} AS id FROM {%s}
+        WHERE {persistenceId} LIKE ? ESCAPE '!' AND {persistenceId} > ? ORDER BY 1 LIMIT ?)""";
+
+  private static final String EVENTS =
+      """
+      SELECT {sequenceNumber}, {writeTimestamp}, {eventSerId}, {eventSerManifest}, {eventPayload}
+        FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} >= ? AND NOT {deleted}
+        ORDER BY {sequenceNumber} LIMIT ?""";
+
+  private static final String STATE =
+      """
+      SELECT {revision}, {stateTimestamp}, {stateSerId}, {stateSerManifest}, {statePayload}
+        FROM {durable_state} WHERE {persistenceId} = ? AND {revision} >= ? LIMIT ?""";
+
+  private static final String DELETE = "DELETE FROM {%s} WHERE {persistenceId} = ?";
+
+  private final List<String> idQueries = new ArrayList<>();
+  private final List<String> readQueries = new ArrayList<>();
+  private final List<String> deletes = new ArrayList<>();
+
+  EntityTables(Config config, Database database, UnaryOperator<String> quote) {
+    SqlTemplate journal =
+        new SqlTemplate(config.getConfig("jdbc-journal.tables"), List.of("event_journal"), quote);
+    SqlTemplate snapshots =
+        new SqlTemplate(config.getConfig("jdbc-snapshot-store.tables"), List.of("snapshot"), quote);
+    idQueries.add(journal.expand(String.format(Locale.ROOT, IDS, "event_journal")));
+    readQueries.add(journal.expand(EVENTS));
+    // The foreign key of the tags deletes them with their events.
+    deletes.add(journal.expand(String.format(Locale.ROOT, DELETE, "event_journal")));
+    deletes.add(snapshots.expand(String.format(Locale.ROOT, DELETE, "snapshot")));
+    if (!database.isMySqlDialect()) {
+      SqlTemplate states =
+          new SqlTemplate(
+              config.getConfig("jdbc-durable-state-store.tables"), List.of("durable_state"), quote);
+      idQueries.add(states.expand(String.format(Locale.ROOT, IDS, "durable_state")));
+      readQueries.add(states.expand(STATE));
+      deletes.add(states.expand(String.format(Locale.ROOT, DELETE, "durable_state")));
+    }
+  }
+
+  List<String> ids(Connection connection, String prefix, String after, int limit)
+      throws SQLException {
+    // The database merges the tables, because only it knows its collation.
+    String sql =
+        "SELECT id FROM (" + String.join(" UNION ", idQueries) + ") ids ORDER BY id LIMIT ?";
+    try (PreparedStatement select = connection.prepareStatement(sql)) {
+      int parameter = 0;
+      for (int table = 0; table < idQueries.size(); table++) {
+        select.setString(++parameter, prefix.replaceAll("[!%_]", "!$0") + "%");
+        select.setString(++parameter, after);
+        select.setInt(++parameter, limit);
+      }
+      select.setInt(++parameter, limit);
+      List<String> ids = new ArrayList<>();
+      try (ResultSet rows = select.executeQuery()) {
+        while (rows.next()) {
+          ids.add(rows.getString(1));
+        }
+      }
+      return ids;
+    }
+  }
+
+  List<Row> read(Connection connection, String id, long from, int limit) throws SQLException {
+    List<Row> found = new ArrayList<>();
+    for (String sql : readQueries) {
+      try (PreparedStatement select = connection.prepareStatement(sql)) {
+        select.setString(1, id);
+        select.setLong(2, from);
+        select.setInt(3, limit);
+        try (ResultSet rows = select.executeQuery()) {
+          while (rows.next()) {
+            found.add(row(rows));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Row row(ResultSet rows) throws SQLException {
+    Value value = Value.from(rows, 3);
+    return new Row(
+        rows.getLong(1),
+        Instant.ofEpochMilli(rows.getLong(2)),
+        value.serializer(),
+        value.manifest(),
+        ByteString.fromArrayUnsafe(value.bytes()));
+  }
+
+  int erase(Connection connection, String id) throws SQLException {
+    int deleted = 0;
+    for (String sql : deletes) {
+      try (PreparedStatement delete = connection.prepareStatement(sql)) {
+        delete.setString(1, id);
+        deleted += delete.executeUpdate();
+      }
+    }
+    return deleted;
+  }
+}

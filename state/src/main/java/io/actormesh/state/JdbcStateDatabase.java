@@ -1,0 +1,118 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateSettings;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.jdbc.db.SlickDatabase;
+import org.apache.pekko.persistence.jdbc.db.SlickExtension;
+import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
+import slick.jdbc.hikaricp.HikariCPJdbcDataSource;
+
+/** Checks and queries the database through the connection pool of the JDBC plugin. Thread-safe. */
+final class JdbcStateDatabase implements StateDatabase {
+
+  private final StateSettings settings;
+  private final Database database;
+  private final Tables tables;
+  private final EntityTables entities;
+  private final HikariDataSource pool;
+  private volatile boolean verified;
+
+  JdbcStateDatabase(ActorSystem<?> system, String url, StateSettings settings) {
+    Config config = system.settings().config();
+    SlickDatabase slick =
+        ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
+            .database(config.getConfig("jdbc-journal"));
+    this.settings = settings;
+    this.database = Database.of(url).orElseThrow();
+    this.tables = new Tables(url, settings);
+    this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
+    this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
+  }
+
+  @Override
+  public void check() {
+    try (Connection connection = pool.getConnection()) {
+      requireWritable(connection);
+      if (!verified || !Tables.exist(connection)) {
+        tables.ensure(connection);
+        verified = true;
+      }
+    } catch (SQLException failed) {
+      // A connection can pass the pool's own check although its server has become a standby, or H2
+      // has closed the database after an I/O error. New connections find the primary or reopen H2.
+      if (!(failed instanceof SQLTransientConnectionException)) {
+        pool.getHikariPoolMXBean().softEvictConnections();
+      }
+      throw failure(failed);
+    }
+  }
+
+  private void requireWritable(Connection connection) throws SQLException {
+    String query =
+        switch (database) {
+          case POSTGRESQL -> "SELECT current_setting('transaction_read_only')::boolean";
+          case MARIADB, MYSQL -> "SELECT @@read_only";
+          case H2 -> "SELECT READONLY()";
+          case SQLSERVER, ORACLE -> "";
+        };
+    if (query.isEmpty()) {
+      return;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet readOnly = statement.executeQuery(query)) {
+      if (readOnly.next() && readOnly.getBoolean(1)) {
+        throw new SQLException(
+            "The connection is read-only (expected: a writable primary)", "25006");
+      }
+    }
+  }
+
+  @Override
+  public PoolStats pool() {
+    HikariPoolMXBean stats = pool.getHikariPoolMXBean();
+    return new PoolStats(
+        stats.getActiveConnections(),
+        stats.getIdleConnections(),
+        stats.getThreadsAwaitingConnection());
+  }
+
+  @Override
+  public List<String> persistenceIds(String prefix, String after, int limit) {
+    return run(connection -> entities.ids(connection, prefix, after, limit));
+  }
+
+  @Override
+  public List<Row> read(String persistenceId, long from, int limit) {
+    return run(connection -> entities.read(connection, persistenceId, from, limit));
+  }
+
+  @Override
+  public int erase(String persistenceId) {
+    return run(
+        connection ->
+            Connections.inTransaction(connection, same -> entities.erase(same, persistenceId)));
+  }
+
+  private <T> T run(PooledStatements.Work<T> work) {
+    try (Connection connection = pool.getConnection()) {
+      return work.with(connection);
+    } catch (SQLException failed) {
+      throw failure(failed);
+    }
+  }
+
+  private IllegalStateException failure(SQLException cause) {
+    return new IllegalStateException(
+        "The database " + settings + " is unusable: " + SqlErrors.describe(cause), cause);
+  }
+}

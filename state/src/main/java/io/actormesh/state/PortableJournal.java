@@ -1,0 +1,145 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import io.actormesh.state.JournalRow.Value;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
+import org.jspecify.annotations.Nullable;
+import scala.Function1;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+
+/** The journal for H2 and MariaDB. It writes with standard SQL, and reads with the JDBC plugin. */
+public final class PortableJournal extends BatchingJournal {
+
+  private static final String HIGHEST =
+      "SELECT {sequenceNumber} FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} >= ?";
+
+  private static final String INSERT =
+      """
+      INSERT INTO {event_journal} ({persistenceId}, {sequenceNumber}, {writer}, {writeTimestamp},
+          {adapterManifest}, {eventSerId}, {eventSerManifest}, {eventPayload},
+          {metaSerId}, {metaSerManifest}, {metaPayload}, {deleted})
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, FALSE)
+      """;
+
+  private static final String INSERT_TAG =
+      """
+      INSERT INTO {event_tag} ({eventId}, {tag})
+        VALUES ((SELECT {ordering} FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} = ?), ?)
+      """;
+
+  private final String highestSql;
+  private final String insertSql;
+  private final String insertTagSql;
+
+  /** Called by Pekko with the plugin's section of the configuration. */
+  public PortableJournal(Config section) {
+    super(section);
+    if (!section.getString("dao").equals(DefaultJournalDao.class.getName())) {
+      throw new IllegalArgumentException(
+          "jdbc-journal.dao is not used by the mesh's journal: remove it, or set the plugin up"
+              + " yourself, with pekko.persistence.journal.plugin = jdbc-journal");
+    }
+    SqlTemplate template =
+        new SqlTemplate(
+            section.getConfig("tables"),
+            List.of("event_journal", "event_tag"),
+            slickDb().profile()::quoteIdentifier);
+    highestSql = template.expand(HIGHEST);
+    insertSql = template.expand(INSERT);
+    insertTagSql = template.expand(INSERT_TAG);
+  }
+
+  @Override
+  int insert(Connection connection, List<Insert> events) throws SQLException {
+    // The primary key catches a writer that commits between this check and the insert.
+    requireExpectedHighest(connection, events);
+    boolean singleStatement = events.size() == 1 && events.get(0).row().tags().isEmpty();
+    try {
+      return singleStatement
+          ? insertRows(connection, events)
+          : Connections.inTransaction(connection, same -> insertRows(same, events));
+    } catch (SQLException failed) {
+      // The database's own message would bring the event's content into logs.
+      throw SqlErrors.violatesConstraint(failed) ? SqlErrors.sequenceConflict() : failed;
+    }
+  }
+
+  private void requireExpectedHighest(Connection connection, List<Insert> events)
+      throws SQLException {
+    Set<String> checked = new HashSet<>();
+    try (PreparedStatement select = connection.prepareStatement(highestSql)) {
+      select.setMaxRows(2);
+      for (Insert event : events) {
+        if (checked.add(event.row().persistenceId())) {
+          select.setString(1, event.row().persistenceId());
+          select.setLong(2, event.expectedHighest());
+          try (ResultSet rows = select.executeQuery()) {
+            long first = rows.next() ? rows.getLong(1) : 0;
+            if (first != event.expectedHighest() || (first > 0 && rows.next())) {
+              throw SqlErrors.sequenceConflict();
+            }
+          }
+        }
+      }
+    }
+  }
+
+  private int insertRows(Connection connection, List<Insert> events) throws SQLException {
+    try (PreparedStatement insert = connection.prepareStatement(insertSql)) {
+      for (Insert event : events) {
+        JournalRow row = event.row();
+        insert.setString(1, row.persistenceId());
+        insert.setLong(2, row.sequenceNumber());
+        insert.setString(3, row.writer());
+        insert.setLong(4, row.timestamp());
+        insert.setString(5, row.adapterManifest());
+        set(insert, 6, row.event());
+        set(insert, 9, row.metadata());
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+    for (Insert event : events) {
+      insertTags(connection, event.row());
+    }
+    return events.size();
+  }
+
+  private void insertTags(Connection connection, JournalRow row) throws SQLException {
+    for (String tag : row.tags()) {
+      try (PreparedStatement insert = connection.prepareStatement(insertTagSql)) {
+        insert.setString(1, row.persistenceId());
+        insert.setLong(2, row.sequenceNumber());
+        insert.setString(3, tag);
+        insert.executeUpdate();
+      }
+    }
+  }
+
+  private static void set(PreparedStatement insert, int firstColumn, @Nullable Value value)
+      throws SQLException {
+    insert.setObject(firstColumn, value == null ? null : value.serializer());
+    insert.setString(firstColumn + 1, value == null ? null : value.manifest());
+    insert.setBytes(firstColumn + 2, value == null ? null : value.bytes());
+  }
+
+  @Override
+  Future<Object> highest(String id, long from) {
+    return pluginHighest(id, from);
+  }
+
+  @Override
+  Future<BoxedUnit> replay(
+      String id, long from, long to, long max, Function1<PersistentRepr, BoxedUnit> receiver) {
+    return pluginReplay(id, from, to, max, receiver);
+  }
+}

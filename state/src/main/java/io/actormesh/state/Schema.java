@@ -1,0 +1,87 @@
+package io.actormesh.state;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
+
+/** The scripts that create the tables. */
+final class Schema {
+
+  private Schema() {}
+
+  /** Returns the script of all tables. It can run in one transaction. */
+  static String all(Database database) {
+    return persistence(database) + reminders(database);
+  }
+
+  /** Returns the JDBC plugin's script, corrected for the database. */
+  static String persistence(Database database) {
+    String script = pluginScript(database);
+    if (database == Database.POSTGRESQL) {
+      // The tables belong in the connection's schema, and concurrent indexing forbids a
+      // transaction.
+      return script.replace("public.", "").replace(" CONCURRENTLY", "");
+    }
+    // A BLOB holds only 64 KB.
+    return database.isMySqlDialect()
+        ? withBinaryCollation(script.replace(" BLOB", " LONGBLOB"), database)
+        : script;
+  }
+
+  static String reminders(Database database) {
+    String text = database == Database.ORACLE ? "VARCHAR2" : "VARCHAR";
+    String number = database == Database.ORACLE ? "NUMBER(19)" : "BIGINT";
+    String bytes =
+        switch (database) {
+          case POSTGRESQL -> "BYTEA";
+          case MYSQL, MARIADB -> "LONGBLOB";
+          case SQLSERVER -> "VARBINARY(MAX)";
+          case H2, ORACLE -> "BLOB";
+        };
+    String script =
+        """
+        CREATE TABLE actormesh_reminder (
+          service TEXT(100) NOT NULL,
+          actor_key TEXT(200) NOT NULL,
+          name TEXT(100) NOT NULL,
+          due NUMBER NOT NULL,
+          every NUMBER NOT NULL,
+          next_try NUMBER NOT NULL,
+          failures INTEGER NOT NULL,
+          message_type TEXT(255) NOT NULL,
+          message BYTES NOT NULL,
+          PRIMARY KEY (service, actor_key, name)
+        );
+        CREATE INDEX actormesh_reminder_next ON actormesh_reminder (service, next_try);
+        """
+            .replace("TEXT(", text + "(")
+            .replace("NUMBER NOT", number + " NOT")
+            .replace("BYTES NOT", bytes + " NOT");
+    return database.isMySqlDialect() ? withBinaryCollation(script, database) : script;
+  }
+
+  /** Returns the collation of MariaDB or MySQL that respects case, accents and trailing spaces. */
+  static String binaryCollation(Database database) {
+    return database == Database.MARIADB ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin";
+  }
+
+  private static String withBinaryCollation(String script, Database database) {
+    return script.replaceAll(
+        "(?s)(CREATE TABLE[^;]*\\));",
+        "$1 CHARACTER SET utf8mb4 COLLATE " + binaryCollation(database) + ";");
+  }
+
+  private static String pluginScript(Database database) {
+    try (InputStream script = JdbcAsyncWriteJournal.class.getResourceAsStream(database.script())) {
+      if (script == null) {
+        throw new IllegalStateException(
+            database.script() + " is missing from pekko-persistence-jdbc");
+      }
+      return new String(script.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.actormesh.state;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.Properties;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections through the real JDBC driver, and reads the password file for each of them. It
+ * is a driver because that is the only hook that the JDBC plugin's connection pool offers. It
+ * accepts only the URLs that {@link #wrap} returns, so it never handles connections of the
+ * application.
+ */
+public final class StateDriver implements Driver {
+
+  /** The connection property that names the password file. */
+  static final String PASSWORD_FILE = "actormeshPasswordFile";
+
+  private static final String PREFIX = "jdbc:actormesh:";
+
+  static {
+    try {
+      // HikariCP warns about drivers that are not registered.
+      DriverManager.registerDriver(new StateDriver());
+    } catch (SQLException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  /** Returns the URL with which this driver connects to a database. */
+  static String wrap(String url) {
+    return PREFIX + url;
+  }
+
+  /** Called by the connection pool. */
+  public StateDriver() {}
+
+  @Override
+  public @Nullable Connection connect(String url, Properties info) throws SQLException {
+    return acceptsURL(url) ? open(url.substring(PREFIX.length()), info) : null;
+  }
+
+  /** Opens a connection, given the URL of the real driver. */
+  static Connection open(String url, Properties info) throws SQLException {
+    Properties properties = new Properties();
+    properties.putAll(info);
+    if (properties.remove(PASSWORD_FILE) instanceof String file) {
+      properties.setProperty("password", readPassword(Path.of(file)));
+    }
+    return DriverManager.getConnection(url, properties);
+  }
+
+  private static String readPassword(Path file) throws SQLException {
+    try {
+      // Editors and shells end the file with a line break, which is not part of the password.
+      return Files.readString(file).lines().findFirst().orElse("");
+    } catch (IOException e) {
+      throw new SQLException(
+          "Cannot read actormesh.state.password-file " + file + ": " + e, "28000", e);
+    }
+  }
+
+  @Override
+  public boolean acceptsURL(String url) {
+    return url.startsWith(PREFIX);
+  }
+
+  @Override
+  public DriverPropertyInfo[] getPropertyInfo(String url, Properties info) {
+    return new DriverPropertyInfo[0];
+  }
+
+  @Override
+  public int getMajorVersion() {
+    return 1;
+  }
+
+  @Override
+  public int getMinorVersion() {
+    return 0;
+  }
+
+  @Override
+  public boolean jdbcCompliant() {
+    return false;
+  }
+
+  @Override
+  public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+    throw new SQLFeatureNotSupportedException();
+  }
+}
