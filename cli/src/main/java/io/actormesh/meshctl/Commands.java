@@ -12,6 +12,7 @@ final class Commands {
         .addSubcommand(new ServicesCommand(context))
         .addSubcommand(new EndpointsCommand(context))
         .addSubcommand(new KeysCommand(context))
+        .addSubcommand(new EntitiesCommand(context))
         .addSubcommand(new GraphCommand(context))
         .addSubcommand(new TopCommand(context))
         .addSubcommand(new TapCommand(context))

@@ -63,6 +63,17 @@ class MeshctlTest {
   }
 
   @Test
+  void entitiesAreListedWithoutControlCharactersAndErased() {
+    node.on(
+        "GET /mesh/v1/entities/cart/keys?limit=100", 200, "{\"keys\":[\"ann\",\"b\\u001bob\"]}");
+    node.on("POST /mesh/v1/entities/cart/erase?key=ann", 200, "{\"key\":\"ann\",\"deleted\":3}");
+
+    assertThat(node.meshctl("entities", "list", "cart").out()).isEqualTo("ann\nb?ob\n");
+    assertThat(node.meshctl("entities", "erase", "cart", "ann").out())
+        .isEqualTo("Erased cart ann. Deleted rows: 3.\n");
+  }
+
+  @Test
   void programsGetWhatTheNodeSays() throws IOException {
     node.on("GET /mesh/v1/nodes", 200, NODES);
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -111,8 +112,16 @@ final class AdminGuard {
         .orElse("unknown");
   }
 
-  /** What a dry run shows can be read, too. */
+  /**
+   * Returns the role that a request needs. A dry run only reads. Entities hold the application's
+   * data, so even reading them needs the highest role.
+   */
   private static AdminRole needed(HttpRequest request) {
+    List<String> segments = AdminRoutes.segments(request);
+    if (segments.size() > 2
+        && segments.subList(0, 3).equals(List.of("mesh", "v1", EntityRoutes.SEGMENT))) {
+      return AdminRole.WRITE;
+    }
     boolean reads =
         request.method().equals(HttpMethods.GET)
             || request.method().equals(HttpMethods.HEAD)

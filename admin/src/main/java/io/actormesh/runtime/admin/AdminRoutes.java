@@ -38,6 +38,12 @@ final class AdminRoutes {
           "/mesh/v1/services/{name}/explain",
           "/mesh/v1/services/{name}/keys",
           "/mesh/v1/services/{name}/mirrored",
+          "/mesh/v1/entities/{name}/keys",
+          "/mesh/v1/entities/{name}/events",
+          "/mesh/v1/entities/{name}/reminders",
+          "/mesh/v1/entities/{name}/passivate",
+          "/mesh/v1/entities/{name}/erase",
+          "/mesh/v1/entities/{name}/cancel-reminder",
           "/mesh/v1/graph",
           "/mesh/v1/top",
           "/mesh/v1/check",
@@ -58,6 +64,7 @@ final class AdminRoutes {
   private final CallMetrics metrics;
   private final MeshRoutes mesh;
   private final ChangeRoutes changes;
+  private final EntityRoutes entities;
   private final PolicyRoutes policies;
   private final TapRoute tap;
   private final AdminServer.Part cluster;
@@ -68,6 +75,7 @@ final class AdminRoutes {
       CallMetrics metrics,
       MeshRoutes mesh,
       ChangeRoutes changes,
+      EntityRoutes entities,
       PolicyRoutes policies,
       TapRoute tap,
       AdminServer.Part cluster,
@@ -78,6 +86,7 @@ final class AdminRoutes {
     this.metrics = metrics;
     this.mesh = mesh;
     this.changes = changes;
+    this.entities = entities;
     this.policies = policies;
     this.executor = executor;
   }
@@ -89,6 +98,9 @@ final class AdminRoutes {
     List<String> rest = ofMesh ? segments.subList(2, segments.size()) : List.of();
     if (ChangeRoutes.cover(rest)) {
       return changes.answer(request, rest);
+    }
+    if (!rest.isEmpty() && rest.get(0).equals(EntityRoutes.SEGMENT)) {
+      return entities.answer(request, rest);
     }
     if (!rest.isEmpty() && rest.get(0).equals("policies")) {
       return policies.answer(request, rest);
@@ -166,7 +178,7 @@ final class AdminRoutes {
     return JsonResponses.json(status, body);
   }
 
-  private static List<String> segments(HttpRequest request) {
+  static List<String> segments(HttpRequest request) {
     List<String> segments = new ArrayList<>();
     request.getUri().pathSegments().forEach(segments::add);
     segments.removeIf(String::isEmpty);

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.coding.CompressedAnswers;
 import io.actormesh.runtime.controller.MeshPolicies;
+import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
@@ -59,6 +60,7 @@ public final class AdminServer {
    * @param access the roles and their tokens
    * @param drain how to send a node away
    * @param weight how to change a service's share on a node
+   * @param entities returns the entity operations of a keyed service
    * @param policies the mesh's policies
    * @param calls shows live calls
    * @param history what has happened lately
@@ -73,6 +75,7 @@ public final class AdminServer {
       AdminAccess access,
       NodeDrain drain,
       NodeWeight weight,
+      java.util.function.Function<String, Entities> entities,
       MeshPolicies policies,
       LiveCallFeed calls,
       MeshHistory history,
@@ -173,8 +176,17 @@ public final class AdminServer {
         new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor);
     PolicyRoutes policies = new PolicyRoutes(sources.mesh(), sources.policies(), executor);
     TapRoute tap = new TapRoute(sources.calls());
+    EntityRoutes entities = new EntityRoutes(sources.mesh(), sources.entities(), executor);
     return new AdminRoutes(
-        readiness, sources.metrics(), mesh, changes, policies, tap, sources.cluster(), executor);
+        readiness,
+        sources.metrics(),
+        mesh,
+        changes,
+        entities,
+        policies,
+        tap,
+        sources.cluster(),
+        executor);
   }
 
   private static CompletionStage<HttpResponse> answer(

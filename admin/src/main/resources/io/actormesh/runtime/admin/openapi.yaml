@@ -197,6 +197,139 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Mirrored'}
         default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/entities/{name}/keys:
+    get:
+      summary: List the keys that have stored data
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: after
+        in: query
+        description: The last key of the previous page.
+        schema: {type: string}
+      - name: limit
+        in: query
+        description: The maximum number of results, from 1 to 500. The default is 100.
+        schema: {type: integer}
+      responses:
+        '200':
+          description: One page of keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityKeys'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/entities/{name}/events:
+    get:
+      summary: Show the events of a key
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      - name: from
+        in: query
+        description: The first sequence number. The default is 1.
+        schema: {type: integer}
+      - name: limit
+        in: query
+        description: The maximum number of results, from 1 to 500. The default is 100.
+        schema: {type: integer}
+      responses:
+        '200':
+          description: One page of events.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityEvents'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/entities/{name}/reminders:
+    get:
+      summary: List reminders, the earliest first
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key. Without it, the reminders of all keys are listed.
+        schema: {type: string}
+      - name: limit
+        in: query
+        description: The maximum number of results, from 1 to 500. The default is 100.
+        schema: {type: integer}
+      responses:
+        '200':
+          description: The reminders.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityReminders'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/entities/{name}/passivate:
+    post:
+      summary: Stop the actor of a key and keep its data
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The actor has stopped.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/entities/{name}/erase:
+    post:
+      summary: Stop the actor of a key and delete its events, snapshots, state and reminders
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The data is deleted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/entities/{name}/cancel-reminder:
+    post:
+      summary: Cancel a reminder
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      - name: reminder
+        in: query
+        description: The name of the reminder.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The reminder no longer exists.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/graph:
     get:
       summary: Calls between services, with rates and failures
@@ -786,6 +919,52 @@ components:
           items: {type: string}
           description: Nodes whose figures are not there.
       required: [service, field, partitions, nodes, unplaced, missing]
+    EntityKeys:
+      type: object
+      properties:
+        keys:
+          type: array
+          items: {type: string}
+          description: The keys in the order of the database. The list is empty after the last page.
+      required: [keys]
+    EntityEvents:
+      type: object
+      properties:
+        events:
+          type: array
+          items:
+            type: object
+            properties:
+              sequenceNumber: {type: integer, description: The position among the events of the key.}
+              time: {type: string, description: The time of the write.}
+              type: {type: string, description: The stored name of the type.}
+              value: {description: The event. It is absent if the event cannot be read.}
+              problem: {type: string, description: The reason why the event cannot be read.}
+            required: [sequenceNumber, time, type]
+      required: [events]
+    EntityReminders:
+      type: object
+      properties:
+        reminders:
+          type: array
+          items:
+            type: object
+            properties:
+              key: {type: string, description: The key.}
+              name: {type: string, description: The name of the reminder.}
+              due: {type: string, description: The time of the next delivery.}
+              intervalMs: {type: integer, description: 'The interval, or 0 if the reminder does not repeat.'}
+              failures: {type: integer, description: The number of failed deliveries in a row.}
+              type: {type: string, description: The stored name of the message type.}
+              readable: {type: boolean, description: Whether the running version can read the message.}
+            required: [key, name, due, intervalMs, failures, type, readable]
+      required: [reminders]
+    EntityChange:
+      type: object
+      properties:
+        key: {type: string, description: The key.}
+        deleted: {type: integer, description: The number of deleted rows.}
+      required: [key, deleted]
     Mirrored:
       type: object
       properties:

@@ -78,6 +78,7 @@ class AdminApiTest {
                     AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
                     address -> CompletableFuture.completedFuture(true),
                     (address, service, weight) -> CompletableFuture.completedFuture(""),
+                    service -> new FakeEntities(),
                     new NoPolicies(),
                     (filter, node) -> Source.empty(),
                     new FakeHistory(),

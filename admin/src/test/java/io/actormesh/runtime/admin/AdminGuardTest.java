@@ -51,6 +51,15 @@ class AdminGuardTest {
   }
 
   @Test
+  void readingEntitiesNeedsTheWriteRole() throws Exception {
+    for (String path :
+        List.of("/mesh/v1/entities/cart/keys", "/mesh//v1/%65ntities/cart/events?key=a")) {
+      assertThat(ask(HttpRequest.GET(path), "g123456789abcdef")).isEqualTo("403");
+      assertThat(ask(HttpRequest.GET(path), "a123456789abcdef")).isEqualTo("ann");
+    }
+  }
+
+  @Test
   void ofEachChangeThereIsALineWhateverBecomesOfIt() throws Exception {
     String path = "/mesh/v1/policies/greeter";
     assertThat(ask(HttpRequest.PUT(path + "?wait=1s"), "a123456789abcdef")).isEqualTo("ann");

@@ -116,6 +116,9 @@ class AdminServerTest {
             AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
             address -> Objects.requireNonNull(drains.get(address)),
             (address, service, weight) -> CompletableFuture.completedFuture(service),
+            service -> {
+              throw new IllegalArgumentException("no entities");
+            },
             new NoPolicies(),
             (filter, node) -> Source.single(passed(filter, node)),
             new FakeHistory(),

@@ -61,6 +61,8 @@ final class AdminStart implements AdminPort {
     checks.add("node", this::notReady);
     checks.add("policies", node.controller()::missing);
     checks.add("services", node.health()::notYetHealthy);
+    checks.add("state", node.stateHealth()::notReady);
+    checks.warn("state", node.stateHealth()::warnings);
     checks.warn("policies", node.controller()::warnings);
     checks.warn("services", node.health()::unhealthy);
     checks.warn("node", node.vitals()::warnings);
@@ -96,6 +98,7 @@ final class AdminStart implements AdminPort {
             access(node.settings()),
             DrainOrders.start(node.system(), drain),
             WeightOrders.start(node.system(), node.hosting()::weigh),
+            node::entities,
             node.controller(),
             taps(),
             NodeHistory.start(node, failures()),

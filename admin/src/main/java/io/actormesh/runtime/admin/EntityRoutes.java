@@ -1,0 +1,155 @@
+package io.actormesh.runtime.admin;
+
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.entity.EntityEvent;
+import io.actormesh.runtime.entity.EntityReminder;
+import io.actormesh.runtime.failure.FailureCode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Query;
+
+/**
+ * The routes under {@code /mesh/v1/entities/}. Keys are query parameters, because they can contain
+ * slashes and dots.
+ */
+final class EntityRoutes {
+
+  static final String SEGMENT = "entities";
+
+  private static final int DEFAULT_LIMIT = 100;
+
+  /** The method of each route, and the query parameters that it takes. */
+  private record Route(String method, List<String> parameters) {}
+
+  private static final Map<String, Route> ROUTES =
+      Map.of(
+          "keys", new Route("GET", List.of("after", "limit")),
+          "events", new Route("GET", List.of("key", "from", "limit")),
+          "reminders", new Route("GET", List.of("key", "limit")),
+          "passivate", new Route("POST", List.of("key")),
+          "erase", new Route("POST", List.of("key")),
+          "cancel-reminder", new Route("POST", List.of("key", "reminder")));
+
+  private final MeshView mesh;
+  private final Function<String, Entities> entities;
+  private final Executor executor;
+
+  EntityRoutes(MeshView mesh, Function<String, Entities> entities, Executor executor) {
+    this.mesh = mesh;
+    this.entities = entities;
+    this.executor = executor;
+  }
+
+  /** Answers a request, given the segments of its path after {@code /mesh/v1/}. */
+  CompletionStage<HttpResponse> answer(HttpRequest request, List<String> segments) {
+    String path = request.getUri().path();
+    Route route = segments.size() == 3 ? ROUTES.get(segments.get(2)) : null;
+    if (route == null) {
+      return CompletableFuture.completedStage(AdminRoutes.nothingHere(path));
+    }
+    if (!request.method().value().equals(route.method())) {
+      return CompletableFuture.completedStage(JsonResponses.wrongMethod(route.method(), path));
+    }
+    String service = segments.get(1);
+    if (mesh.service(service).isEmpty()) {
+      return CompletableFuture.completedStage(MeshRoutes.unknownService(mesh, service, path));
+    }
+    return CompletableFuture.completedStage(request)
+        .thenCompose(
+            valid -> perform(entities.apply(service), segments.get(2), query(request, route)))
+        .handleAsync(
+            (body, failure) ->
+                failure == null ? JsonResponses.json(200, body) : problem(failure, path),
+            executor);
+  }
+
+  private static Query query(HttpRequest request, Route route) {
+    Query query = request.getUri().query();
+    for (String name : query.toMap().keySet()) {
+      if (!route.parameters().contains(name)) {
+        throw new IllegalArgumentException(
+            "Unknown query parameter '" + name + "' (expected: one of " + route.parameters() + ")");
+      }
+    }
+    return query;
+  }
+
+  private static CompletionStage<Map<String, Object>> perform(
+      Entities service, String action, Query query) {
+    String key = query.getOrElse("key", "");
+    int limit = (int) Math.min(Integer.MAX_VALUE, number(query, "limit", DEFAULT_LIMIT));
+    return switch (action) {
+      case "keys" ->
+          service.keys(query.getOrElse("after", ""), limit).thenApply(keys -> Map.of("keys", keys));
+      case "events" ->
+          service
+              .events(key, number(query, "from", 1), limit)
+              .thenApply(
+                  events -> Map.of("events", events.stream().map(EntityRoutes::json).toList()));
+      case "reminders" ->
+          service
+              .reminders(key, limit)
+              .thenApply(all -> Map.of("reminders", all.stream().map(EntityRoutes::json).toList()));
+      case "passivate" ->
+          service.passivate(key).thenApply(done -> Map.of("key", key, "deleted", 0));
+      case "erase" -> service.erase(key).thenApply(count -> Map.of("key", key, "deleted", count));
+      default ->
+          service
+              .cancelReminder(key, query.getOrElse("reminder", ""))
+              .thenApply(found -> Map.of("key", key, "deleted", found ? 1 : 0));
+    };
+  }
+
+  private static long number(Query query, String name, long fallback) {
+    String text = query.getOrElse(name, Long.toString(fallback));
+    if (!text.matches("[0-9]{1,18}")) {
+      throw new IllegalArgumentException(name + ": '" + text + "' (expected: a whole number)");
+    }
+    return Long.parseLong(text);
+  }
+
+  private static Map<String, Object> json(EntityEvent event) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("sequenceNumber", event.sequenceNumber());
+    json.put("time", event.time().toString());
+    json.put("type", event.type());
+    if (event.problem().isEmpty()) {
+      json.put("value", new RawValue(event.json()));
+    } else {
+      json.put("problem", event.problem());
+    }
+    return json;
+  }
+
+  private static Map<String, Object> json(EntityReminder reminder) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("key", reminder.key());
+    json.put("name", reminder.name());
+    json.put("due", reminder.due().toString());
+    json.put("intervalMs", reminder.interval().toMillis());
+    json.put("failures", reminder.failures());
+    json.put("type", reminder.type());
+    json.put("readable", reminder.readable());
+    return json;
+  }
+
+  private static HttpResponse problem(Throwable failure, String path) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    String detail = cause.getMessage() + ".";
+    return cause instanceof IllegalArgumentException
+        ? JsonResponses.problem(FailureCode.BAD_REQUEST, 400, detail, path)
+        : JsonResponses.problem(FailureCode.STATE_UNAVAILABLE, 503, detail, path);
+  }
+}

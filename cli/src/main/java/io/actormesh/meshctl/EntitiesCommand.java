@@ -1,0 +1,160 @@
+package io.actormesh.meshctl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that list, inspect, passivate and erase the entities of a keyed service. */
+@Command(
+    name = "entities",
+    description = {
+      "Lists, inspects, passivates and erases the entities of a keyed service.",
+      "All of these commands need the role write."
+    },
+    synopsisSubcommandLabel = "<command>")
+final class EntitiesCommand {
+
+  private static final String SERVICE = "The name of a keyed service.";
+  private static final String KEY = "The entity's key.";
+  private static final String LIMIT = "The page size, from 1 to 500. Default: 100.";
+
+  private final CommandContext context;
+
+  EntitiesCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Command(
+      name = "list",
+      description = "Lists the keys that have stored events or state, one per line.")
+  int list(
+      @Parameters(paramLabel = "<service>", description = SERVICE) String service,
+      @Option(
+              names = "--after",
+              paramLabel = "<key>",
+              defaultValue = "",
+              description = "The last key of the previous page.")
+          String after,
+      @Option(names = "--limit", paramLabel = "<n>", defaultValue = "100", description = LIMIT)
+          int limit) {
+    return show(
+        request("GET", service, "keys").with("after", after).with("limit", Integer.toString(limit)),
+        answer -> answer.path("keys").forEach(key -> context.say(printable(key.asText()))));
+  }
+
+  @Command(
+      name = "events",
+      description = "Shows an entity's events, or its durable state, as one JSON object per line.")
+  int events(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", paramLabel = "<key>", description = KEY) String key,
+      @Option(
+              names = "--from",
+              paramLabel = "<n>",
+              defaultValue = "1",
+              description = "The first sequence number.")
+          long from,
+      @Option(names = "--limit", paramLabel = "<n>", defaultValue = "100", description = LIMIT)
+          int limit) {
+    return show(
+        request("GET", service, "events")
+            .with("key", key)
+            .with("from", Long.toString(from))
+            .with("limit", Integer.toString(limit)),
+        answer -> answer.path("events").forEach(event -> context.say(event.toString())));
+  }
+
+  @Command(name = "passivate", description = "Stops an entity's actor. Its state remains.")
+  int passivate(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", paramLabel = "<key>", description = KEY) String key) {
+    return show(
+        request("POST", service, "passivate").with("key", key),
+        answer -> context.say("Passivated " + service + " " + key + "."));
+  }
+
+  @Command(
+      name = "erase",
+      description =
+          "Stops an entity's actor and permanently deletes its events, snapshots, state and reminders.")
+  int erase(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", paramLabel = "<key>", description = KEY) String key) {
+    return show(
+        request("POST", service, "erase").with("key", key),
+        answer ->
+            context.say(
+                "Erased "
+                    + service
+                    + " "
+                    + key
+                    + ". Deleted rows: "
+                    + answer.path("deleted")
+                    + "."));
+  }
+
+  @Command(
+      name = "reminders",
+      description = "Lists pending reminders by due time, so overdue ones come first.")
+  int reminders(
+      @Parameters(paramLabel = "<service>", description = SERVICE) String service,
+      @Option(
+              names = "--key",
+              paramLabel = "<key>",
+              defaultValue = "",
+              description = "Only those of this entity.")
+          String key,
+      @Option(names = "--limit", paramLabel = "<n>", defaultValue = "100", description = LIMIT)
+          int limit) {
+    return show(
+        request("GET", service, "reminders")
+            .with("key", key)
+            .with("limit", Integer.toString(limit)),
+        this::printReminders);
+  }
+
+  @Command(name = "cancel-reminder", description = "Deletes a reminder.")
+  int cancelReminder(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", paramLabel = "<key>", description = KEY) String key,
+      @Parameters(index = "2", paramLabel = "<name>", description = "The reminder's name.")
+          String name) {
+    return show(
+        request("POST", service, "cancel-reminder").with("key", key).with("reminder", name),
+        answer ->
+            context.say(
+                answer.path("deleted").asInt() > 0
+                    ? "Cancelled the reminder " + name + "."
+                    : service + " " + key + " has no reminder " + name + "."));
+  }
+
+  private void printReminders(JsonNode answer) {
+    Table table = Table.of("KEY", "NAME", "DUE", ">FAILURES", "MESSAGE");
+    for (JsonNode reminder : answer.path("reminders")) {
+      table.row(
+          printable(reminder.path("key").asText()),
+          printable(reminder.path("name").asText()),
+          reminder.path("due").asText(),
+          reminder.path("failures").asText(),
+          reminder.path("type").asText()
+              + (reminder.path("readable").asBoolean() ? "" : " (unknown type)"));
+    }
+    context.say(table);
+  }
+
+  /** Keys come from clients, so they must not reach a terminal with control characters. */
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", "?");
+  }
+
+  private static AdminRequest request(String method, String service, String action) {
+    return AdminRequest.of(method, "entities", service, action);
+  }
+
+  private int show(AdminRequest request, Consumer<JsonNode> text) {
+    context.show(context.mesh().ask(request).body(), text);
+    return ExitStatus.DONE.code();
+  }
+}
