@@ -1,0 +1,179 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.call.CallContext;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.StashBuffer;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+
+/** One service, implemented with each kind of behavior. It writes labels to a {@link FakeStore}. */
+final class Recorder {
+
+  /** The reply of a handler that ran without a call context. */
+  static final String NOBODY = "nobody";
+
+  private static final String CLOSED = "closed";
+  private static final String OPENED = "opened";
+
+  /**
+   * The kinds of behavior. A new kind gets all of {@link HostGuaranteesTest} by being listed here.
+   */
+  enum Kind {
+    EVENT_SOURCED(id -> new EventSourced(id, Optional.empty())),
+    EVENT_SOURCED_WITH_BACKOFF(id -> new EventSourced(id, Optional.of(backoff()))),
+    DURABLE_STATE(id -> new Durable(id, Optional.empty())),
+    DURABLE_STATE_WITH_BACKOFF(id -> new Durable(id, Optional.of(backoff()))),
+    STASHING(id -> Behaviors.withStash(10, stash -> stashing(FakeStore.of(id), stash, false)));
+
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private final Function<String, Behavior<Command>> factory;
+
+    Kind(Function<String, Behavior<Command>> factory) {
+      this.factory = factory;
+    }
+
+    Behavior<Command> create(String persistenceId) {
+      return factory.apply(persistenceId);
+    }
+  }
+
+  sealed interface Command {}
+
+  /** Stores a label, and replies with the user in the call context. */
+  record Write(String key, String label, ActorRef<String> replyTo) implements Command {}
+
+  record WriteOneWay(String key, String label) implements Command {}
+
+  /** Makes the actor stash {@link WhoAmI} until {@link Open}. */
+  record Close(String key, ActorRef<String> replyTo) implements Command {}
+
+  record Open(String key, ActorRef<String> replyTo) implements Command {}
+
+  record WhoAmI(String key, ActorRef<String> replyTo) implements Command {}
+
+  record Unknown(String key, ActorRef<String> replyTo) implements Command {}
+
+  private Recorder() {}
+
+  private static BackoffSupervisorStrategy backoff() {
+    return SupervisorStrategy.restartWithBackoff(Duration.ofMillis(50), Duration.ofMillis(200), 0);
+  }
+
+  private static String user() {
+    return CallContext.current().map(context -> context.baggage().get("user")).orElse(NOBODY);
+  }
+
+  /** Its writes block the actor, so that it is as slow as the persistent ones. */
+  private static Behavior<Command> stashing(
+      FakeStore store, StashBuffer<Command> stash, boolean closed) {
+    return Behaviors.receiveMessage(
+        command -> {
+          if (command instanceof Write write) {
+            store.write(write.label()).join();
+            write.replyTo().tell(user());
+          } else if (command instanceof WriteOneWay write) {
+            store.write(write.label()).join();
+          } else if (command instanceof Close close) {
+            close.replyTo().tell(user());
+            return stashing(store, stash, true);
+          } else if (command instanceof Open open) {
+            open.replyTo().tell(user());
+            return stash.unstashAll(stashing(store, stash, false));
+          } else if (command instanceof WhoAmI && closed) {
+            stash.stash(command);
+          } else if (command instanceof WhoAmI question) {
+            question.replyTo().tell(user());
+          } else {
+            return Behaviors.unhandled();
+          }
+          return Behaviors.same();
+        });
+  }
+
+  /**
+   * Its state is the latest label. {@link Open} unstashes without a write, which is the risky case.
+   */
+  private static final class EventSourced extends EventSourcedBehavior<Command, String, String> {
+
+    private boolean closed;
+
+    EventSourced(String id, Optional<BackoffSupervisorStrategy> onFailure) {
+      super(PersistenceId.ofUniqueId(id), onFailure);
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Command, String, String> commandHandler() {
+      return (state, command) -> {
+        String user = user();
+        if (command instanceof Write write) {
+          return Effect().persist(write.label()).thenReply(write.replyTo(), after -> user);
+        } else if (command instanceof WriteOneWay write) {
+          return Effect().persist(write.label());
+        } else if (command instanceof Close close) {
+          closed = true;
+          return Effect().reply(close.replyTo(), user);
+        } else if (command instanceof Open open) {
+          closed = false;
+          return Effect().reply(open.replyTo(), user).thenUnstashAll();
+        } else if (command instanceof WhoAmI question) {
+          return closed ? Effect().stash() : Effect().reply(question.replyTo(), user);
+        }
+        return Effect().unhandled();
+      };
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, label) -> label;
+    }
+  }
+
+  /** Its state is the latest label. {@link Open} unstashes after a write. */
+  private static final class Durable extends DurableStateBehavior<Command, String> {
+
+    Durable(String id, Optional<BackoffSupervisorStrategy> onFailure) {
+      super(PersistenceId.ofUniqueId(id), onFailure);
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Command, String>
+        commandHandler() {
+      return (state, command) -> {
+        String user = user();
+        if (command instanceof Write write) {
+          return Effect().persist(write.label()).thenReply(write.replyTo(), after -> user);
+        } else if (command instanceof WriteOneWay write) {
+          return Effect().persist(write.label());
+        } else if (command instanceof Close close) {
+          return Effect().persist(CLOSED).thenReply(close.replyTo(), after -> user);
+        } else if (command instanceof Open open) {
+          return Effect().persist(OPENED).thenReply(open.replyTo(), after -> user).thenUnstashAll();
+        } else if (command instanceof WhoAmI question) {
+          return state.equals(CLOSED) ? Effect().stash() : Effect().reply(question.replyTo(), user);
+        }
+        return Effect().unhandled();
+      };
+    }
+  }
+}
