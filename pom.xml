@@ -48,6 +48,7 @@
     <hikari.version>7.1.0</hikari.version>
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <micrometer.version>1.17.1</micrometer.version>
     <!-- as micrometer-registry-prometheus asks for -->
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
@@ -127,6 +128,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -179,6 +179,14 @@ need_postgresql() {
     postgresql=17 || exit 1
 }
 
+# The tests of the state module also run against a real MariaDB.
+need_mariadb() {
+  local aio=libaio1
+  # Debian 13 renamed this library.
+  ! apt-cache show libaio1t64 >/dev/null 2>&1 || aio=libaio1t64
+  unpack_server mariadb MariaDB mariadb-server-core "$aio" libnuma1 liburing2
+}
+
 # The page of the ingress is tested in a real browser. Elsewhere than on Debian its tests are skipped.
 need_chromium() {
   [ ! -x /usr/bin/chromium ] || return 0

@@ -5,6 +5,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.apache.pekko.persistence.typed.state.javadsl.Effect;
+import org.apache.pekko.persistence.typed.state.scaladsl.Effect$;
 
 /** A counter whose latest state is kept: plain Pekko Persistence. */
 final class Counter extends DurableStateBehavior<Counter.Command, Counter.Count> {
@@ -17,6 +19,8 @@ final class Counter extends DurableStateBehavior<Counter.Command, Counter.Count>
 
   /** The next actor of the key has to read its state. */
   record Stop(String name, ActorRef<Count> replyTo) implements Command {}
+
+  record Delete(String name) implements Command {}
 
   record Count(int value) {}
 
@@ -38,6 +42,13 @@ final class Counter extends DurableStateBehavior<Counter.Command, Counter.Count>
             (count, one) ->
                 Effect().persist(new Count(count.value() + 1)).thenReply(one.replyTo(), now -> now))
         .onCommand(Stop.class, one -> Effect().stop().thenReply(one.replyTo(), now -> now))
+        .onCommand(Delete.class, one -> delete())
         .build();
+  }
+
+  /** Only the Scala API has this effect. */
+  @SuppressWarnings("unchecked") // One class implements the effects of both APIs.
+  private static Effect<Count> delete() {
+    return (Effect<Count>) Effect$.MODULE$.<Count>delete();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.entity.EntityEvent;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.state.Counter.Count;
 import io.actormesh.state.Counter.Increment;
@@ -48,6 +50,37 @@ abstract class DurableStateContract {
         .atMost(30, SECONDS)
         .ignoreExceptions()
         .until(() -> call(name, Increment::new), any -> true);
+  }
+
+  private int incrementOf(String name) {
+    return Stages.get(
+            mesh()
+                .client(Counter.CONTRACT)
+                .<Counter.Count>ask(replyTo -> new Counter.Increment(name, replyTo)))
+        .value();
+  }
+
+  @Test
+  void aDeletedStateDoesNotReturn() {
+    assertThat(incrementOf("deleted")).isOne();
+
+    Stages.get(mesh().client(Counter.CONTRACT).tell(new Counter.Delete("deleted")));
+    Stages.get(mesh().entities("counter").passivate("deleted"));
+
+    assertThat(incrementOf("deleted")).isOne();
+  }
+
+  @Test
+  void aStateIsListedShownAndErased() {
+    Entities counters = mesh().entities("counter");
+    assertThat(incrementOf("managed")).isOne();
+
+    assertThat(Stages.get(counters.keys("", 100))).contains("managed");
+    assertThat(Stages.get(counters.events("managed", 1, 9)))
+        .map(EntityEvent::json)
+        .containsExactly("{\"value\":1}");
+    assertThat(Stages.get(counters.erase("managed"))).isOne();
+    assertThat(incrementOf("managed")).isOne();
   }
 
   @Test

@@ -13,11 +13,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,16 +43,8 @@ final class PostgresServer implements AutoCloseable {
   static PostgresServer start() throws IOException, InterruptedException {
     Optional<Path> bin = installed();
     assumeTrue(bin.isPresent(), "PostgreSQL is not installed");
-    Path folder =
-        Files.createTempDirectory(
-            "postgres",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwxrwx")));
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    PostgresServer server = new PostgresServer(bin.orElseThrow(), folder, UnusedPorts.next());
-    Process made =
-        server.run("initdb", "-D", server.data(), "-U", "shop", "-A", "trust", "-E", "UTF8", "-N");
-    assertThat(made.waitFor(120, SECONDS)).isTrue();
-    assertThat(made.exitValue()).describedAs(server.log()).isZero();
+    PostgresServer server = new PostgresServer(bin.orElseThrow(), newFolder(), UnusedPorts.next());
+    server.runToEnd("initdb", "-D", server.data(), "-U", "shop", "-A", "trust", "-E", "UTF8", "-N");
     try {
       server.begin();
       return server;
@@ -64,6 +52,46 @@ final class PostgresServer implements AutoCloseable {
       server.close();
       throw failed;
     }
+  }
+
+  /** Starts an asynchronous streaming replica of this server. */
+  PostgresServer startStandby() throws IOException, InterruptedException {
+    PostgresServer standby = new PostgresServer(bin, newFolder(), UnusedPorts.next());
+    standby.runToEnd(
+        "pg_basebackup",
+        "-D",
+        standby.data(),
+        "-h",
+        "127.0.0.1",
+        "-p",
+        Integer.toString(port),
+        "-U",
+        "shop",
+        "--write-recovery-conf",
+        "--checkpoint=fast",
+        "--no-sync");
+    standby.begin();
+    return standby;
+  }
+
+  /** Makes a user log in with a password. */
+  void requirePassword(String user) throws IOException, SQLException {
+    Path rules = Path.of(data(), "pg_hba.conf");
+    Files.writeString(rules, "host all " + user + " all scram-sha-256\n" + Files.readString(rules));
+    execute("select pg_reload_conf()");
+  }
+
+  private static Path newFolder() throws IOException {
+    Path folder = Files.createTempDirectory("postgres");
+    // The server may run as another user.
+    return Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+  }
+
+  private void runToEnd(String program, String... arguments)
+      throws IOException, InterruptedException {
+    Process started = run(program, arguments);
+    assertThat(started.waitFor(120, SECONDS)).isTrue();
+    assertThat(started.exitValue()).describedAs(log()).isZero();
   }
 
   private static Optional<Path> installed() throws IOException {
@@ -160,22 +188,14 @@ final class PostgresServer implements AutoCloseable {
   }
 
   long count(String table) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url(), "shop", "");
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("select count(*) from " + table)) {
-      rows.next();
-      return rows.getLong(1);
-    }
+    return Sql.count(url(), table);
   }
 
   void execute(String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url(), "shop", "");
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    Sql.execute(url(), sql);
   }
 
-  private String log() throws IOException {
+  String log() throws IOException {
     return Files.readString(folder.resolve("log"));
   }
 

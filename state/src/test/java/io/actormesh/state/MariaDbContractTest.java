@@ -1,0 +1,49 @@
+package io.actormesh.state;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.actormesh.runtime.state.StateSettings;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("extended")
+class MariaDbContractTest extends DatabaseContract {
+
+  private @Nullable MariaDbServer server;
+
+  @Override
+  String startDatabase() throws Exception {
+    server = MariaDbServer.start();
+    return server.createDatabase("shop");
+  }
+
+  @Override
+  void stopDatabase() throws Exception {
+    if (server != null) {
+      server.stop();
+    }
+  }
+
+  @Test
+  void tablesThatConfuseKeysAreRefusedWithStatementsThatCorrectThem() throws Exception {
+    String url = requireNonNull(server).createDatabase("earlier") + "?allowMultiQueries=true";
+    // This is the script of the first release.
+    Sql.execute(
+        url,
+        Schema.all(Database.MARIADB)
+            .replaceAll(" CHARACTER SET \\w+ COLLATE \\w+", "")
+            .replace("LONGBLOB", "BLOB"));
+    StateSettings settings = new StateSettings(url, "shop", "", Path.of("unused"), 1, false);
+
+    Throwable refusal = catchThrowable(() -> new JdbcStateStore().prepare(settings));
+
+    assertThat(refusal).hasMessageContaining("'ann' and 'Ann'");
+    String message = requireNonNull(refusal.getMessage());
+    Sql.execute(url, message.substring(message.indexOf("ALTER TABLE")));
+    new JdbcStateStore().prepare(settings);
+  }
+}

@@ -1,0 +1,61 @@
+package io.actormesh.state;
+
+import static io.actormesh.state.Stages.get;
+import static io.actormesh.state.Stages.succeeds;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests a node whose URL names a primary and its asynchronous standby. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("extended")
+class PostgresFailoverTest {
+
+  @Test
+  void theNodeFollowsThePrimaryAndLeavesNoGapAfterALossyPromotion() throws Exception {
+    try (PostgresServer primary = PostgresServer.start();
+        PostgresServer standby = primary.startStandby();
+        Diaries diaries = new Diaries(1, settings(primary, standby))) {
+      get(diaries.append("account", "e1"));
+      get(diaries.append("account", "e2"));
+      await().atMost(30, SECONDS).ignoreExceptions().until(() -> stored(standby) == 2);
+
+      // While only the standby is reachable, the pool must not settle on it.
+      primary.crash();
+      diaries.awaitAdmin("/health/ready", "is unusable");
+      assertThat(diaries.mesh().node(0).ready()).isTrue();
+      primary.begin();
+      diaries.awaitWritable();
+
+      standby.crash();
+      get(diaries.append("account", "e3"));
+      primary.crash();
+      standby.begin();
+      standby.execute("select pg_promote()");
+      diaries.awaitWritable();
+
+      assertThat(succeeds(diaries.append("account", "after e3"))).isFalse();
+      await().atMost(30, SECONDS).until(() -> succeeds(diaries.append("account", "after e2")));
+      assertThat(diaries.recover("account")).containsExactly("e1", "e2", "after e2");
+    }
+  }
+
+  private static String settings(PostgresServer primary, PostgresServer standby) {
+    return PostgresServer.settings(
+        "jdbc:postgresql://127.0.0.1:"
+            + primary.port()
+            + ",127.0.0.1:"
+            + standby.port()
+            + "/postgres");
+  }
+
+  private static long stored(PostgresServer server) throws SQLException {
+    return server.count("event_journal where persistence_id = 'diary|account'");
+  }
+}

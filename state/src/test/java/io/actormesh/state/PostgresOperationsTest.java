@@ -1,0 +1,203 @@
+package io.actormesh.state;
+
+import static io.actormesh.state.Stages.get;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.testkit.MeshCluster;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what operators do with a database. Each test has its own database on a shared server. */
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
+class PostgresOperationsTest {
+
+  private static PostgresServer server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    server = PostgresServer.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  private static String url(String database) {
+    return "jdbc:postgresql://127.0.0.1:" + server.port() + "/" + database;
+  }
+
+  private static String create(String database) throws SQLException {
+    server.execute("create database " + database);
+    return url(database);
+  }
+
+  @Test
+  void aWriteThatMayStillCommitGetsAStatusThatClientsDoNotRetry() throws Exception {
+    String url = create("slow");
+    try (Diaries diaries = new Diaries(1, PostgresServer.settings(url));
+        Connection locker = Sql.connect(url);
+        Statement lock = locker.createStatement()) {
+      get(diaries.append("a", "first"));
+      locker.setAutoCommit(false);
+      lock.execute("lock event_journal in share mode");
+
+      HttpResponse<String> response =
+          diaries.post("/diary/append", "{\"key\":\"a\",\"text\":\"second\"}");
+      locker.rollback();
+
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(507);
+      assertThat(response.headers().firstValue("Retry-After")).isEmpty();
+      diaries.awaitAdmin("/mesh/v1/check", "Writes failed for actors of diary");
+      diaries.awaitAdmin("/mesh/v1/nodes", "Writes took over 1 s for actors of diary");
+      assertThat(diaries.admin("GET", "/metrics").body()).contains("mesh_state_writes_total");
+    }
+  }
+
+  @Test
+  void aNodeWaitsForADatabaseThatComesLaterAndThenCreatesTheTables() throws Exception {
+    CompletableFuture<Diaries> starting =
+        CompletableFuture.supplyAsync(() -> new Diaries(1, PostgresServer.settings(url("late"))));
+    await()
+        .atMost(60, SECONDS)
+        .until(() -> server.log().contains("database \"late\" does not exist"));
+
+    var unused = create("late");
+
+    try (Diaries diaries = get(starting)) {
+      diaries.awaitWritable();
+      assertThat(diaries.admin("GET", "/health/ready").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aNewNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
+    String url = create("readonly");
+    Sql.execute(url, Schema.all(Database.POSTGRESQL));
+    server.execute("alter database readonly set default_transaction_read_only = on");
+    String settings = PostgresServer.settings(url + "?targetServerType=any");
+
+    try (Diaries diaries = new Diaries(1, settings)) {
+      HttpResponse<String> readiness = diaries.admin("GET", "/health/ready");
+
+      assertThat(readiness.statusCode()).isEqualTo(503);
+      assertThat(readiness.body()).contains("read-only");
+    }
+  }
+
+  @Test
+  void allTablesAreCreatedInTheSchemaOfTheConnection() throws Exception {
+    String url = create("schemas");
+    Sql.execute(url, "create schema sales");
+
+    try (Diaries diaries = new Diaries(1, PostgresServer.settings(url + "?currentSchema=sales"))) {
+      get(diaries.append("a", "#tagged"));
+    }
+
+    assertThat(Sql.count(url, "pg_tables where schemaname = 'public'")).isZero();
+    assertThat(Sql.count(url, "sales.event_tag")).isPositive();
+  }
+
+  @Test
+  void theScriptRunsInOneTransaction() throws Exception {
+    String url = create("migrated");
+
+    Sql.execute(url, "begin; " + Schema.all(Database.POSTGRESQL) + " commit;");
+
+    assertThat(Sql.count(url, "actormesh_reminder")).isZero();
+  }
+
+  @Test
+  void aRotatedPasswordIsReadFromItsFileAndNoCallerSeesTheUser(@TempDir Path folder)
+      throws Exception {
+    server.execute("create user rotating password 'first'");
+    server.execute("create database rotated owner rotating");
+    server.requirePassword("rotating");
+    Path file = Files.writeString(folder.resolve("password"), "first\n");
+    String settings =
+        "actormesh.state { url = \"postgres://rotating@127.0.0.1:%d/rotated\", user = \"\", password-file = \"%s\" }"
+            .formatted(server.port(), file);
+
+    try (Diaries diaries = new Diaries(1, settings)) {
+      get(diaries.append("a", "before"));
+      server.execute("alter user rotating password 'second'");
+      server.execute(
+          "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'rotating'");
+      diaries.awaitAdmin("/health/ready", "password authentication failed");
+      assertThat(diaries.post("/diary/read", "{\"key\":\"b\"}").body())
+          .contains("MESH-STATE-UNAVAILABLE")
+          .doesNotContain("rotating");
+
+      Files.writeString(file, "second\n");
+
+      diaries.awaitWritable();
+    }
+  }
+
+  @Test
+  void twoMeshesOnOneDatabaseAreReported() throws Exception {
+    String settings = PostgresServer.settings(create("twice"));
+    try (Diaries first = new Diaries(1, settings + "actormesh.cluster.name = blue");
+        Diaries second = new Diaries(1, settings + "actormesh.cluster.name = green")) {
+      first.awaitAdmin("/mesh/v1/check", "green");
+      second.awaitAdmin("/mesh/v1/check", "blue");
+    }
+  }
+
+  @Test
+  void aNodeThatDoesNotHostTheServiceReadsItsEventsAndWarmUpsLeaveNoGap() throws Exception {
+    String url = create("tagged");
+    String settings = PostgresServer.settings(url);
+    try (Diaries diaries = new Diaries(1, settings);
+        MeshCluster reader =
+            MeshCluster.builder()
+                .nodes(1)
+                .config(settings)
+                .each((node, index) -> node.reading("diary", Diary.Entry.class))
+                .start()) {
+      get(diaries.append("a", "#news"));
+      var unused = diaries.mesh().start();
+      get(diaries.append("b", "#news"));
+      ActorSystem<?> system = reader.node(0).system();
+
+      List<Object> events =
+          get(
+              PersistenceQuery.get(system)
+                  .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
+                  .eventsByTag("#news", Offset.noOffset())
+                  .map(EventEnvelope::event)
+                  .take(2)
+                  .runWith(Sink.seq(), system));
+
+      assertThat(events).containsOnly(new Diary.Entry("#news"));
+      // Readers wait at every offset that has no row.
+      assertThat(
+              Sql.count(url, "event_journal where ordering > (select count(*) from event_journal)"))
+          .isZero();
+    }
+  }
+}
