@@ -54,7 +54,8 @@ final class EventStore {
   long countEvents() throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
-        ResultSet count = statement.executeQuery("SELECT count(*) FROM event_journal")) {
+        ResultSet count =
+            statement.executeQuery("SELECT count(*) FROM event_journal WHERE NOT deleted")) {
       return count.next() ? count.getLong(1) : 0;
     }
   }
