@@ -9,6 +9,8 @@ import io.actormesh.runtime.entity.EntityReminder;
 import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +109,26 @@ class H2ContractTest extends DatabaseContract {
     diaries.awaitAdmin("/mesh/v1/check", "Recovery failed for actors of diary");
     assertThat(get(diaries.entities().events("unreadable", 1, 1)).get(0).problem())
         .contains("1/diary/page");
+  }
+
+  @Test
+  void erasingCountsEachRowOnceWhileKeysMove() {
+    try (Diaries moving = new Diaries(2, "")) {
+      // The second node is still receiving its partitions.
+      for (int round = 0; round < 20; round++) {
+        List<CompletionStage<Integer>> erased =
+            IntStream.range(0, 50)
+                .mapToObj(i -> "key-" + i)
+                .map(
+                    key ->
+                        moving
+                            .append(key, "text")
+                            .thenCompose(stored -> moving.entities().erase(key)))
+                .toList();
+
+        assertThat(erased.stream().map(Stages::get)).containsOnly(1);
+      }
+    }
   }
 
   @Test

@@ -76,5 +76,10 @@ public record EntityRequest(
     static Reply ofCount(int count) {
       return new Reply(Status.OK, "", List.of(), List.of(), List.of(), count);
     }
+
+    /** Returns this reply with the rows that an earlier attempt has deleted added to its count. */
+    Reply plus(int deleted) {
+      return new Reply(status, problem, keys, events, reminders, count + deleted);
+    }
   }
 }

@@ -46,6 +46,6 @@ public record LocalEntities(KeyedPlace place, Supplier<StoredEntities> stored, E
     // If the key has moved meanwhile, its new actor may have recovered before the task ran.
     return place
         .whileStopped(key, blocking, task)
-        .thenApply(count -> place.serves(key) ? Reply.ofCount(count) : moved);
+        .thenApply(count -> place.serves(key) ? Reply.ofCount(count) : moved.plus(count));
   }
 }

@@ -116,6 +116,7 @@ public final class RoutedEntities implements Entities {
         result ->
             result.status() == Status.MOVED && number < MAX_ATTEMPTS
                 ? Patterns.after(RETRY_DELAY, system, () -> attempt(key, request, number + 1))
+                    .thenApply(next -> next.plus(result.count()))
                 : CompletableFuture.completedStage(result));
   }
 
