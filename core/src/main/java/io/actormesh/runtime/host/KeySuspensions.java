@@ -18,7 +18,7 @@ final class KeySuspensions<C> {
   /** How long an actor may take to finish its calls before it is stopped anyway. */
   static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
-  /** What a suspension needs to know and do. */
+  /** The callback that stops the actors of suspended keys. */
   interface Actors {
 
     /**

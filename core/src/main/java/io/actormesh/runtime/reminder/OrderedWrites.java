@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Runs the reminder operations of each entity in the order in which they were submitted. Those of
- * different entities run concurrently. Thread-safe.
+ * Runs each entity's reminder operations in submission order. Operations of different entities run
+ * concurrently. Thread-safe.
  */
 public final class OrderedWrites {
 

@@ -22,10 +22,10 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Decides on which node each partition of a keyed service is. Those of a draining node go to the
- * others in turn; otherwise the numbers are evened out, regardless of the nodes' versions. A move
- * begins only when those before it are served again: sharding would let releases overtake
- * allocations, and calls would wait for the whole series.
+ * Allocates the partitions of a keyed service to nodes. A draining node's partitions are assigned
+ * round-robin to ready nodes. Otherwise partitions are balanced by count, regardless of node
+ * versions. A move starts only after earlier moves have completed, because sharding would otherwise
+ * release all partitions before allocating any, and calls would wait for the whole series.
  */
 final class PartitionAllocation implements ActorSystemDependentAllocationStrategy {
 
