@@ -83,11 +83,12 @@ final class JoinDiagnosis {
           fix + fewer,
           found);
     }
-    if (!silent.isEmpty()) {
-      return new JoinFailedException(problem + "no answer from " + silent + ".", FIX_SILENT, found);
-    }
     String form =
-        nodes.formsNew() ? "" : " None knew of a cluster, and discovery.forms-new is off here.";
+        nodes.formsNew() ? "" : " This node only joins, because discovery.forms-new is off here.";
+    if (!silent.isEmpty()) {
+      return new JoinFailedException(
+          problem + "no answer from " + silent + "." + form, FIX_SILENT, found);
+    }
     return new JoinFailedException(
         problem + "no cluster through the admin ports " + found + "." + form, fix, found);
   }
