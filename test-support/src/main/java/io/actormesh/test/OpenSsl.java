@@ -12,6 +12,12 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -81,6 +87,31 @@ public record OpenSsl(Path folder) {
   public void signed(String authority, String name, String kind, String subject, String extensions)
       throws IOException, InterruptedException {
     sign(authority, name, kind, subject, extensions, 20);
+  }
+
+  /** Creates a certificate that was signed 20 days ago and expires in 3.5 days. */
+  public void nearlyExpired(String authority, String name, String extension)
+      throws IOException, InterruptedException {
+    Instant now = InstantSource.system().instant();
+    DateTimeFormatter format =
+        DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    Files.writeString(file(name + ".ext"), extension + "\n");
+    Files.writeString(file(name + ".index"), "");
+    // Before OpenSSL 3.4, only the command ca can set a start date.
+    run(
+        """
+        printf '[ca]\\ndefault_ca=own\\n[own]\\ndatabase=NAME.index\\nserial=NAME.serial\\n' > NAME.cnf
+        printf 'policy=any\\n[any]\\ncommonName=supplied\\n' >> NAME.cnf
+        openssl req -newkey KIND -nodes -subj /CN=NAME -keyout NAME.key -out NAME.csr
+        openssl ca -batch -notext -config NAME.cnf -create_serial -md sha256 -outdir . \
+          -cert ISSUER.pem -keyfile ISSUER.key -startdate START -enddate END \
+          -extfile NAME.ext -in NAME.csr -out NAME.pem
+        """
+            .replace("KIND", EC)
+            .replace("START", format.format(now.minus(Duration.ofDays(20))))
+            .replace("END", format.format(now.plus(Duration.ofHours(84))))
+            .replace("ISSUER", authority)
+            .replace("NAME", name));
   }
 
   private void sign(

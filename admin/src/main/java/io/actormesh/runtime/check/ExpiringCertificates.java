@@ -19,8 +19,26 @@ final class ExpiringCertificates {
             node ->
                 new TreeMap<>(node.reported().certificates())
                     .entrySet().stream()
-                        .filter(each -> each.getValue().isBefore(facts.now().plus(SOON)))
+                        .filter(each -> expiresSoon(node, each, facts.now()))
                         .map(each -> finding(node, each, facts.now())));
+  }
+
+  /** The node decides, because only it knows the certificate's lifetime and its own settings. */
+  private static boolean expiresSoon(
+      NodeFacts node, Map.Entry<String, Instant> certificate, Instant now) {
+    Instant expiry = certificate.getValue();
+    // Nodes of the first release report this certificate but never warn of it.
+    Duration lead = certificate.getKey().equals("links") ? SOON : Duration.ZERO;
+    return !expiry.isAfter(now.plus(lead))
+        || node.reported().warnings().stream()
+            .anyMatch(text -> text.contains("expires at " + expiry));
+  }
+
+  private static String inWords(Duration left) {
+    if (left.toDays() >= 2) {
+      return left.toDays() + " days";
+    }
+    return left.toHours() >= 2 ? left.toHours() + " hours" : left.toMinutes() + " minutes";
   }
 
   private static MeshFinding finding(
@@ -37,7 +55,7 @@ final class ExpiringCertificates {
             + expiry
             + (over
                 ? ": new connections fail."
-                : ", in " + Duration.between(now, expiry).toDays() + " days."),
+                : ", in " + inWords(Duration.between(now, expiry)) + "."),
         // So do nodes say it that read these files at their start alone.
         certificate.getKey().equals("links")
             ? "Replace the files that actormesh.cluster.tls names, and restart the node."

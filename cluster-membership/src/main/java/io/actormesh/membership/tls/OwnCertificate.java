@@ -7,6 +7,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -31,6 +32,14 @@ final class OwnCertificate {
     String name =
         "holds a certificate (" + PemCertificates.name(identity.certificate()) + ") that ";
     checkUse(file, name, identity.certificate());
+    Optional<String> violation = SpiffeLeaf.violation(identity.certificate());
+    if (violation.isPresent()) {
+      throw new TlsFileException(
+          Part.CERTIFICATE,
+          file,
+          name + "other nodes would refuse, because " + violation.get(),
+          "Issue a certificate with one SPIFFE ID and CA:FALSE");
+    }
     X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
     for (TrustManager manager : credentials.trustManagers()) {
       if (manager instanceof X509TrustManager trust) {

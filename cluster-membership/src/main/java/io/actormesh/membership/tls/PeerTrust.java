@@ -98,7 +98,7 @@ public final class PeerTrust extends X509ExtendedTrustManager {
       refusals.refused(chain[0], why(chain[0], refused));
       throw refused;
     }
-    Optional<String> objection = check.objection(chain[0]);
+    Optional<String> objection = SpiffeLeaf.violation(chain[0]).or(() -> check.objection(chain[0]));
     if (objection.isPresent()) {
       refusals.refused(chain[0], objection.get());
       throw new CertificateException(objection.get());

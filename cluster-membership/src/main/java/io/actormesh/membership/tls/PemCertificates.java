@@ -40,7 +40,14 @@ final class PemCertificates {
         }
       }
     } catch (CertificateException malformed) {
-      throw new TlsFileException(part, file, "holds a malformed certificate", fix);
+      String reason = PeerTrust.reason(malformed);
+      throw new TlsFileException(
+          part,
+          file,
+          "holds a malformed certificate (" + reason + ")",
+          reason.contains("Empty issuer DN")
+              ? "Give a self-signed certificate a subject, such as /CN=mesh"
+              : fix);
     }
     if (certificates.isEmpty()) {
       certificates.addAll(withoutPem(file));

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -210,8 +209,9 @@ public final class ReloadingCredentials {
   private List<String> expiring() {
     List<String> all = new ArrayList<>();
     Credentials now = current;
-    now.expiry()
-        .filter(this::soon)
+    now.identity()
+        .filter(identity -> identity.chain().stream().anyMatch(this::expiresSoon))
+        .map(TlsIdentity::expiry)
         .ifPresent(
             expiry ->
                 all.add(
@@ -221,7 +221,8 @@ public final class ReloadingCredentials {
                         + expiry
                         + "."));
     lastAuthority(now)
-        .filter(this::soon)
+        .filter(this::expiresSoon)
+        .map(authority -> authority.getNotAfter().toInstant())
         .ifPresent(
             expiry ->
                 all.add(
@@ -233,14 +234,20 @@ public final class ReloadingCredentials {
     return all;
   }
 
-  private boolean soon(Instant expiry) {
-    return clock.instant().isAfter(expiry.minus(warnBefore));
+  /**
+   * Issuers of short-lived certificates renew them after half or two thirds of their lifetime, so
+   * only the last fifth shows that a renewal has failed.
+   */
+  private boolean expiresSoon(X509Certificate certificate) {
+    Instant expiry = certificate.getNotAfter().toInstant();
+    Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), expiry);
+    boolean shortLived = warnBefore.compareTo(lifetime.dividedBy(2)) > 0;
+    Duration lead = shortLived ? lifetime.dividedBy(5) : warnBefore;
+    return clock.instant().isAfter(expiry.minus(lead));
   }
 
-  private static Optional<Instant> lastAuthority(Credentials credentials) {
+  private static Optional<X509Certificate> lastAuthority(Credentials credentials) {
     return credentials.authorities().stream()
-        .map(X509Certificate::getNotAfter)
-        .max(Comparator.naturalOrder())
-        .map(Date::toInstant);
+        .max(Comparator.comparing(X509Certificate::getNotAfter));
   }
 }

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A private key with its certificate chain.
@@ -31,21 +32,26 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain) {
    * @throws TlsFileException if one is missing, unusable, expired, or not fit for the other
    */
   static TlsIdentity read(Path certificate, Path keyFile, Instant now) throws TlsFileException {
-    List<X509Certificate> chain =
+    List<X509Certificate> all =
         PemCertificates.read(
             Part.CERTIFICATE,
             certificate,
             "Set it to a PEM file with the certificate and the intermediate ones");
-    TlsIdentity identity = new TlsIdentity(PemKey.read(keyFile), chain);
-    identity.checkTime(certificate, now);
-    identity.checkOrder(certificate);
-    if (!identity.keyFits()) {
+    PrivateKey key = PemKey.read(keyFile);
+    Optional<X509Certificate> leaf =
+        all.stream()
+            .filter(each -> new TlsIdentity(key, List.of(each)).keyFits())
+            .max(Comparator.comparing(X509Certificate::getNotAfter));
+    if (leaf.isEmpty()) {
       throw new TlsFileException(
           Part.KEY,
           keyFile,
           "holds a key that is not that of the certificate in " + certificate,
           "Set both to files that were made together");
     }
+    TlsIdentity identity =
+        new TlsIdentity(key, CertificateChain.of(leaf.get(), all, certificate, now));
+    identity.checkTime(certificate, now);
     return identity;
   }
 
@@ -73,24 +79,6 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain) {
         String problem = name + "is not valid before " + certificate.getNotBefore().toInstant();
         throw new TlsFileException(
             Part.CERTIFICATE, file, problem, "Set this machine's clock, or wait");
-      }
-    }
-  }
-
-  private void checkOrder(Path file) throws TlsFileException {
-    for (int i = 1; i < chain.size(); i++) {
-      if (!chain
-          .get(i - 1)
-          .getIssuerX500Principal()
-          .equals(chain.get(i).getSubjectX500Principal())) {
-        throw new TlsFileException(
-            Part.CERTIFICATE,
-            file,
-            "holds certificates that are no chain: number "
-                + (i + 1)
-                + " is not the issuer of number "
-                + i,
-            "Put the certificate of the key first, each followed by that of its issuer");
       }
     }
   }

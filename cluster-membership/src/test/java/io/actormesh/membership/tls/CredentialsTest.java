@@ -59,6 +59,7 @@ class CredentialsTest {
   @ParameterizedTest
   @CsvSource({
     "chain.pem, leaf.key, root.pem, 2, 1",
+    "reversed.pem, leaf.key, root.pem, 2, 1",
     "chain.pem, leaf.sec1, both.pem, 2, 2",
     "chain.pem, leaf.both, both.pem, 2, 2",
     "leaf.pem, leaf.key, middle.pem, 1, 1",
@@ -91,7 +92,6 @@ class CredentialsTest {
     "leaf.pem, rsa.key, middle.pem, KEY, holds a key that is not that of the certificate",
     "rsa.pem, rsa.encrypted, root.pem, KEY, holds an encrypted key",
     "rsa.pem, rsa.old, root.pem, KEY, holds an encrypted key",
-    "reversed.pem, leaf.key, root.pem, CERTIFICATE, number 2 is not the issuer of number 1",
     "leaf.pem, leaf.key, root.pem, CERTIFICATE, none of the authorities in",
     "rsa.pem, rsa.key, other.pem, CERTIFICATE, none of the authorities in",
     "server.pem, server.key, root.pem, CERTIFICATE, is not for clientAuth",

@@ -114,14 +114,16 @@ class ReloadingCredentialsTest {
 
   @Test
   void whatExpiresSoonIsAWarningThatNamesTheFile() {
-    now = now.plus(DAY.multipliedBy(7));
+    now = now.plus(DAY.multipliedBy(15));
+    assertThat(credentials.warnings()).as("before the last fifth of 20 days").isEmpty();
+
+    now = now.plus(DAY.multipliedBy(2));
     assertThat(credentials.warnings())
-        .singleElement()
+        .hasSize(2)
+        .first()
         .asString()
         .startsWith("The certificate " + openssl.file("own.pem") + " expires at ");
-
-    now = now.plus(DAY.multipliedBy(10));
-    assertThat(credentials.warnings()).hasSize(2).last().asString().contains("The last authority");
+    assertThat(credentials.warnings()).last().asString().contains("The last authority");
   }
 
   private void look() {

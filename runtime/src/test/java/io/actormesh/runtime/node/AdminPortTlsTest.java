@@ -23,13 +23,13 @@ class AdminPortTlsTest {
   @Test
   void theAdminPortHasTheIngressCertificateIfItIsToldSoAndWarnsOfItsEnd() throws Exception {
     OpenSsl openssl = OpenSsl.in(folder);
-    openssl.chain("first");
+    openssl.authority("root");
+    openssl.nearlyExpired("root", "first", "subjectAltName=IP:127.0.0.1");
     String settings =
         """
         actormesh {
           cluster.port = 0, ingress.port = "", admin { port = 0, tls = on }
           ingress.tls { certificate-file = "FOLDER/first.pem", key-file = "FOLDER/first.key" }
-          ingress.tls.warn-before = 365 days
         }
         """;
     Config config = ConfigFactory.parseString(settings.replace("FOLDER", folder.toString()));

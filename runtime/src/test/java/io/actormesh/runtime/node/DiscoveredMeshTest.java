@@ -59,7 +59,7 @@ class DiscoveredMeshTest {
             "CHECK-CERTIFICATES",
             "node " + nodes.get(0).name(),
             "The certificate of its admin port expires at",
-            "in 1 days");
+            "in 3 days");
     assertThat(status(apart, "/bootstrap/seed-nodes")).isEqualTo(200);
     assertThat(status(apart, "/metrics")).isEqualTo(404);
     assertThatThrownBy(() -> status(nodes.get(0).adminPort(), "/health/live"))
@@ -69,7 +69,7 @@ class DiscoveredMeshTest {
   private static String https(Path folder) throws Exception {
     OpenSsl openssl = OpenSsl.in(folder);
     openssl.authority("ca");
-    openssl.signed("ca", "node", "/CN=node", "subjectAltName=IP:127.0.0.1,DNS:localhost");
+    openssl.nearlyExpired("ca", "node", "subjectAltName=IP:127.0.0.1,DNS:localhost");
     return "admin.tls = on\n ingress.tls { certificate-file = \""
         + openssl.file("node.pem")
         + "\", key-file = \""
