@@ -4,6 +4,9 @@
 # The image, as deploy/image/Dockerfile makes it.
 image: ""
 
+# Secrets for a private registry, such as [{ name: registry }].
+imagePullSecrets: []
+
 # The version of the application: a label of the pods, and what the nodes say.
 version: ""
 
@@ -15,6 +18,10 @@ configuration: ""
 
 # More variables of the container, as Kubernetes writes them.
 env: []
+
+# Additional volumes of the pod and their mounts, for example for certificates or a database password.
+volumes: []
+volumeMounts: []
 
 # JVM options beside those of the image. Buffers of the network, heap (half of the memory) and some 200 MiB for
 # classes and code have to fit the memory.

@@ -7,6 +7,11 @@ metadata:
 spec:
   {{- if not .Values.autoscaling.enabled }}
   replicas: {{ .Values.replicas }}
+  {{- else }}
+  {{- /* Dropping the field from a running Deployment would reset it to 1 until the autoscaler acts. */}}
+  {{- with lookup "apps/v1" "Deployment" .Release.Namespace .Release.Name }}
+  replicas: {{ max .spec.replicas $.Values.replicas }}
+  {{- end }}
   {{- end }}
   selector:
     matchLabels: {{ include "labels" . }}
@@ -19,7 +24,14 @@ spec:
         app: {{ .Release.Name }}
         app.kubernetes.io/name: {{ .Release.Name }}
         app.kubernetes.io/version: {{ required "version: the version of the application, such as 1.0.0" .Values.version | quote }}
+      annotations:
+        # Nodes read their configuration only at the start, so a change must replace the pods.
+        checksum/configuration: {{ include (print .Template.BasePath "/configuration.yaml") . | sha256sum }}
     spec:
+      {{- with .Values.imagePullSecrets }}
+      imagePullSecrets:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       serviceAccountName: {{ .Release.Name }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
@@ -90,6 +102,9 @@ spec:
             - { name: podinfo, mountPath: /etc/podinfo, readOnly: true }
             - { name: policies, mountPath: /var/lib/mesh }
             - { name: tmp, mountPath: /tmp }
+            {{- with .Values.volumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
         - name: configuration
           configMap: { name: {{ .Release.Name }} }
@@ -107,3 +122,6 @@ spec:
           emptyDir: { sizeLimit: 64Mi }
         - name: tmp
           emptyDir: {}
+        {{- with .Values.volumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}

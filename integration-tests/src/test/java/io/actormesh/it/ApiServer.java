@@ -112,6 +112,21 @@ final class ApiServer implements AutoCloseable {
     return Files.exists(authority()) && run("get", "--raw", "/readyz").status() == 0;
   }
 
+  /** Runs Helm as the administrator. Skips the test if Helm is not installed. */
+  void helm(String... words) throws IOException {
+    assumeTrue(program("helm").isPresent(), "helm is not installed");
+    Path output = Files.createTempFile(folder, "helm", "");
+    List<String> command = new ArrayList<>(List.of(words));
+    command.add("--kube-apiserver=https://127.0.0.1:" + port);
+    command.add("--kube-ca-file=" + authority());
+    command.add("--kube-token=" + ADMIN);
+    ProcessBuilder builder = process("helm", command, output);
+    builder.environment().put("HOME", folder.toString());
+    builder.environment().remove("KUBECONFIG");
+    int status = builder.start().onExit().orTimeout(60, SECONDS).join().exitValue();
+    assertThat(status).as(Files.readString(output)).isZero();
+  }
+
   private record Output(int status, String text) {}
 
   private Output run(String... words) throws IOException {

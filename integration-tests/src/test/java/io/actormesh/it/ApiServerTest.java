@@ -108,6 +108,19 @@ class ApiServerTest {
   }
 
   @Test
+  void aHelmUpgradeThatEnablesAutoscalingKeepsTheReplicas() throws IOException {
+    String chart = Path.of("..", "deploy", "helm").toAbsolutePath().toString();
+    String values = "--set=image=billing:1.0.0,version=1.0.0,replicas=4";
+    server.helm("install", "billing", chart, "--namespace=billing", "--create-namespace", values);
+
+    server.helm(
+        "upgrade", "billing", chart, "--namespace=billing", values + ",autoscaling.enabled=true");
+
+    var deployment = client.apps().deployments().inNamespace("billing").withName("billing").get();
+    assertThat(deployment.getSpec().getReplicas()).isEqualTo(4);
+  }
+
+  @Test
   void theManifestsPassValidationAndPodSecurity() throws IOException {
     assertThat(applied.lines()).hasSize(11).allMatch(line -> line.endsWith(" created"));
     Path scaled = Files.createDirectory(folder.resolve("scaled"));

@@ -8,6 +8,10 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.io.IOException;
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class HelmChartTest {
 
+  private static final String CHECKSUM = "checksum/configuration";
+
   private static final List<String> GREETER =
       List.of("--set", "image=greeter:1.0.0", "--set", "version=1.0.0");
 
@@ -38,6 +44,7 @@ class HelmChartTest {
     assertThat(made).containsOnlyKeys(expected.keySet());
     assertThat(settings(rendered)).isEqualTo(settings(Manifests.read()));
     made.remove("ConfigMap greeter");
+    template(rendered).getMetadata().getAnnotations().remove(CHECKSUM);
     made.forEach((key, object) -> assertThat(object).as(key).isEqualTo(expected.get(key)));
   }
 
@@ -62,6 +69,34 @@ class HelmChartTest {
     assertThat(settings(rendered).getInt("actormesh.discovery.required-nodes")).isEqualTo(5);
     assertThat(settings(rendered).getString("actormesh.discovery.name")).isEqualTo("shop");
     assertThat(settings(rendered).getString("actormesh.drain.patience")).isEqualTo("9s");
+  }
+
+  @Test
+  void aChangedConfigurationChangesThePodTemplate() throws Exception {
+    List<String> changed = List.of("--set", "configuration=actormesh.drain.patience = 9s");
+
+    assertThat(template(render("greeter", changed)))
+        .isNotEqualTo(template(render("greeter", List.of())))
+        .isEqualTo(template(render("greeter", changed)));
+  }
+
+  @Test
+  void volumesAndPullSecretsReachThePod() throws Exception {
+    String values =
+        "imagePullSecrets[0].name=registry,volumes[0].name=db,volumes[0].secret.secretName=db,"
+            + "volumeMounts[0].name=db,volumeMounts[0].mountPath=/etc/db";
+
+    PodSpec pod = template(render("greeter", List.of("--set", values))).getSpec();
+
+    assertThat(pod.getImagePullSecrets().get(0).getName()).isEqualTo("registry");
+    assertThat(pod.getVolumes()).extracting(Volume::getName).contains("configuration", "db");
+    assertThat(pod.getContainers().get(0).getVolumeMounts())
+        .extracting(VolumeMount::getMountPath)
+        .contains("/tmp", "/etc/db");
+  }
+
+  private static PodTemplateSpec template(Manifests manifests) {
+    return manifests.only(Deployment.class).getSpec().getTemplate();
   }
 
   private static Config settings(Manifests manifests) {
