@@ -1,6 +1,7 @@
 import { Graph as Layered, layout } from "@dagrejs/dagre";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { failing, latency, rate, share } from "./format";
+import { ShortenedName } from "./parts";
 import type { Calls, Place, ServiceTraffic, Traffic } from "./types";
 
 const CARD_WIDTH = 184;
@@ -110,7 +111,7 @@ function Card({ box, service, gone }: { box: Box; service?: ServiceTraffic; gone
       <span class="places">
         {places.map((place) => (
           <span class={placeTone(place, gone)} title={place.excluded}>
-            <b>{place.endpoint}</b>
+            <ShortenedName text={place.endpoint} />
             {place.excluded && <span class="hidden"> takes no calls</span>}
           </span>
         ))}
@@ -244,7 +245,11 @@ function tone(calls?: Calls): string {
 }
 
 function health(service: ServiceTraffic): string {
-  return service.ready === 0 ? "bad" : service.ready < service.instances || service.panic ? "warn" : "good";
+  const calls = tone(service.calls);
+  if (service.ready === 0 || calls === "bad") {
+    return "bad";
+  }
+  return service.ready < service.instances || service.panic || calls === "warn" ? "warn" : "good";
 }
 
 function placeTone(place: Place, gone: Set<string>): string {

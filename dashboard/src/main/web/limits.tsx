@@ -52,5 +52,5 @@ function ofLimit({ node, limit, value, inFlight, refused }: Limit): Row {
 }
 
 function ofQuota({ node, name, rate: whole, share, refused }: Quota): Row {
-  return { limit: name, node, now: `${rate(share)} of ${count(whole)}/s`, inFlight: "–", refused };
+  return { limit: name, node, now: `${rate(share)}/s here, ${count(whole)}/s for all nodes`, inFlight: "–", refused };
 }

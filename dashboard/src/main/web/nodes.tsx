@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { change, Problem } from "./api";
 import { ago, clock, span } from "./format";
 import { useLive } from "./live";
-import { Dialog, Empty, Panel, State, Table, type Tone } from "./parts";
+import { Dialog, Empty, Panel, ShortenedName, State, Table, type Tone } from "./parts";
 import type { Standing } from "./standing";
 import type { MeshNode, NodeEvent, Nodes as NodesPage } from "./types";
 
@@ -113,7 +113,7 @@ function Timeline({ events }: { events: NodeEvent[] }) {
       <div class="lanes" aria-hidden="true">
         {[...lanes].sort().map(([node, own]) => (
           <div class="lane">
-            <span>{node}</span>
+            <ShortenedName text={node} />
             <div>
               {own.map((event, index) => {
                 const from = Math.max(start, Date.parse(event.at));

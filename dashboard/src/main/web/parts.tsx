@@ -202,3 +202,16 @@ export function Dialog({ title, onClose, children }: DialogProps) {
     </dialog>
   );
 }
+
+/** The length of a pod's random suffix with an instance number, such as "-x2kqp/0". */
+const NAME_TAIL = 8;
+
+/** A node or endpoint name that is shortened in the middle, because pod names differ at the end. */
+export function ShortenedName({ text }: { text: string }) {
+  return (
+    <span class="shortened" title={text}>
+      <span>{text.slice(0, -NAME_TAIL)}</span>
+      <span>{text.slice(-NAME_TAIL)}</span>
+    </span>
+  );
+}

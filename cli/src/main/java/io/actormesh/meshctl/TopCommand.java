@@ -18,6 +18,9 @@ final class TopCommand implements Callable<Integer> {
   /** Moves to the corner of a terminal and clears what is below. */
   private static final String ANEW = "\u001b[H\u001b[J";
 
+  /** Stands for the node of calls that failed at their caller, such as by a limit. */
+  private static final String NOT_SENT = "(not sent)";
+
   private final CommandContext context;
 
   @Option(
@@ -69,7 +72,7 @@ final class TopCommand implements Callable<Integer> {
         JsonNode calls = row.path("calls");
         table.row(
             TextFormats.text(row, "service"),
-            TextFormats.text(row, "node"),
+            row.path("node").asText().isEmpty() ? NOT_SENT : TextFormats.text(row, "node"),
             TextFormats.rate(calls, "callsPerSecond"),
             TextFormats.rate(TextFormats.failing(calls)),
             share(calls),

@@ -409,6 +409,16 @@ class MeshctlTest {
   }
 
   @Test
+  void topMarksCallsThatWereNeverSent() {
+    node.on(
+        "GET /mesh/v1/top",
+        200,
+        "{\"rows\":[{\"service\":\"cart\",\"node\":\"\",\"calls\":{\"callsPerSecond\":4}}]}");
+
+    assertThat(node.meshctl("top", "-n", "1").out()).containsPattern("cart +\\(not sent\\) +4.0");
+  }
+
+  @Test
   void whatAServiceRejectsOnPurposeHasNotFailed() {
     String calls =
         "\"calls\":{\"callsPerSecond\":4,\"failuresPerSecond\":3,\"rejectedPerSecond\":3,\"inFlight\":0}";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -118,6 +119,30 @@ class DashboardFiguresTest {
     Locator labels = page.locator(".edge-label");
     assertThat(labels).hasCount(edges.size());
     assertThat(labels.allTextContents()).containsExactlyInAnyOrderElementsOf(edges);
+  }
+
+  @Test
+  void aCardShowsFailuresAndTheEndOfALongPodName() {
+    JsonNode traffic = busy.deepCopy();
+    JsonNode service = traffic.path("services").get(0);
+    ((ObjectNode) service.path("calls"))
+        .put("callsPerSecond", 100)
+        .put("failuresPerSecond", 24)
+        .put("rejectedPerSecond", 0);
+    String endpoint = "storefront-checkout-7d9f8b6c54-x2kqp/0";
+    ((ObjectNode) service.path("places").get(0)).put("endpoint", endpoint);
+    told.record("traffic", traffic);
+    go("");
+
+    Locator name = page.locator(".card.bad .shortened[title='" + endpoint + "']");
+    assertThat(name.locator("span").last()).hasText("-x2kqp/0");
+    String isCutInTheMiddle =
+        """
+        name => name.firstChild.scrollWidth > name.firstChild.clientWidth
+          && name.lastChild.getBoundingClientRect().right
+            <= name.closest('.card').getBoundingClientRect().right
+        """;
+    assertThat(name.evaluate(isCutInTheMiddle)).isEqualTo(true);
   }
 
   private Map<String, String> service(JsonNode service) {
