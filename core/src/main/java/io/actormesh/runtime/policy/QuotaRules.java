@@ -47,7 +47,7 @@ final class QuotaRules {
 
   private static QuotaRule read(StrictConfig rule) {
     List.of(ATTRIBUTE, BURST).forEach(rule::declare);
-    Rate rate = Rate.perSecond(rule.integer(RATE, 1, MAX_CALLS));
+    int rate = rule.integer(RATE, 1, MAX_CALLS);
     Optional<CallAttribute> attribute = rule.has(ATTRIBUTE) ? attribute(rule) : Optional.empty();
     CallMatches.Conditions when = CallMatches.conditions(rule);
     return new QuotaRule(
@@ -55,7 +55,7 @@ final class QuotaRules {
         when.match(),
         when.routes(),
         attribute,
-        rule.has(BURST) ? rate.withBurst(rule.integer(BURST, 1, MAX_CALLS)) : rate);
+        Rate.perSecond(rate).withBurst(rule.has(BURST) ? rule.integer(BURST, 1, MAX_CALLS) : rate));
   }
 
   private static Optional<CallAttribute> attribute(StrictConfig rule) {

@@ -303,7 +303,7 @@ class TrafficRulesTest {
     assertThat(policy.headers()).containsExactly("x-tenant");
     assertThat(policy.throttle().quotas())
         .extracting(quota -> quota.rate().burst())
-        .containsExactly(100L, 9L, 10L);
+        .containsExactly(1000L, 9L, 100L);
     assertThat(policy.throttle().quotas().get(2).routes())
         .containsExactlyInAnyOrder("GET /greeter/{name}", "");
     policies.publish("greeter", policy);
