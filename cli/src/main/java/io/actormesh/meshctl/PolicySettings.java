@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The options that give the settings of a policy. */
@@ -15,8 +14,7 @@ final class PolicySettings {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "<file>",
-      description =
-          "Settings as HOCON, JSON, or YAML if it ends so; '-' reads them from the input.")
+      description = "A file in HOCON, JSON or YAML; '-' reads standard input.")
   private String file = "";
 
   @Option(
@@ -38,11 +36,11 @@ final class PolicySettings {
       throw new CommandFailure(
           ExitStatus.USAGE, "Say what to set: --set 'deadline = 2 s', or --file greeter.conf");
     }
-    String lower = file.toLowerCase(Locale.ROOT);
-    boolean yaml = lower.endsWith(".yaml") || lower.endsWith(".yml");
+    String settings = text.isEmpty() ? read(environment) : text;
+    String type = text.isEmpty() ? SettingsFormat.of(file, settings) : SettingsFormat.HOCON;
     return AdminRequest.of(merge ? "PATCH" : "PUT", "policies", policy)
-        .header("Content-Type", yaml ? "application/yaml" : "application/hocon")
-        .body(text.isEmpty() ? read(environment) : text);
+        .header("Content-Type", type)
+        .body(settings);
   }
 
   private String read(CommandEnvironment environment) {

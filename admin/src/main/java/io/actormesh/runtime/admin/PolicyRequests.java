@@ -2,19 +2,26 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.coding.CompressedBodies;
 import io.actormesh.runtime.controller.PolicyChange;
+import io.actormesh.runtime.failure.FailureCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
+import org.apache.pekko.util.ByteString;
 
 /** Parses requests that change policies. */
 final class PolicyRequests {
 
   private static final int MAX_BODY = 32 * 1024;
+  private static final int MAX_READ = 1024 * 1024;
   private static final Duration BODY_PATIENCE = Duration.ofSeconds(5);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Duration MOST_PATIENCE = Duration.ofMinutes(1);
@@ -34,12 +41,57 @@ final class PolicyRequests {
         && request.getUri().query().get("dryRun").filter(text -> !text.equals("false")).isPresent();
   }
 
-  /** The request with its body in memory; fails if that is too long or too slow. */
+  /** Thrown if the settings exceed {@link #MAX_BODY}. */
+  static final class TooLargeException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TooLargeException() {
+      super(
+          "The settings are larger than "
+              + MAX_BODY
+              + " bytes. Shorten them, or move rules into the configuration file.",
+          null,
+          false,
+          false);
+    }
+  }
+
+  /**
+   * Returns the request with its body in memory, cut after one byte more than the limit. The rest
+   * is read too, because a client that is still sending may lose the response.
+   */
   static CompletionStage<HttpRequest> withBody(HttpRequest request, ActorSystem<?> system) {
     return request
         .entity()
-        .toStrict(BODY_PATIENCE.toMillis(), MAX_BODY, system)
-        .thenApply(request::withEntity);
+        .withSizeLimit(MAX_READ)
+        .getDataBytes()
+        .completionTimeout(BODY_PATIENCE)
+        .runFold(
+            ByteString.emptyByteString(),
+            (body, part) -> body.size() > MAX_BODY ? body : body.concat(part).take(MAX_BODY + 1),
+            system)
+        .thenApply(body -> request.withEntity(request.entity().getContentType(), body));
+  }
+
+  /** Returns the response to a body that could not be read. */
+  static HttpResponse unreadable(HttpRequest request, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    String path = request.getUri().path();
+    if (cause instanceof EntityStreamSizeException) {
+      return tooLarge(new TooLargeException(), path);
+    }
+    return cause instanceof TimeoutException
+        ? JsonResponses.problem(
+            FailureCode.BODY_TIMEOUT,
+            408,
+            "The settings did not arrive within " + BODY_PATIENCE.toSeconds() + " s.",
+            path)
+        : JsonResponses.problem(FailureCode.BAD_REQUEST, 400, "The body is incomplete.", path);
+  }
+
+  static HttpResponse tooLarge(TooLargeException problem, String path) {
+    return JsonResponses.problem(
+        FailureCode.BODY_TOO_LARGE, 413, String.valueOf(problem.getMessage()), path);
   }
 
   /** Whether the settings are to be laid over those that are there. */
@@ -51,6 +103,7 @@ final class PolicyRequests {
    * The settings that the request brings.
    *
    * @throws IllegalArgumentException if the body is not readable
+   * @throws TooLargeException if it is too large
    */
   static String text(HttpRequest request) {
     if (request.method().value().equals("DELETE")) {
@@ -59,6 +112,7 @@ final class PolicyRequests {
     String body = SettingsDocument.of(body(request));
     String type = request.entity().getContentType().toString().toLowerCase(Locale.ROOT);
     String settings = type.contains("yaml") ? YamlSettings.json(body) : body;
+    SettingsDocument.requireUniqueJsonKeys(settings);
     if (!patches(request) && SettingsDocument.saysNothing(settings)) {
       throw new IllegalArgumentException(
           "There are no settings, so that all that was set at run time would go. If that is meant,"
@@ -69,6 +123,9 @@ final class PolicyRequests {
 
   private static byte[] body(HttpRequest request) {
     byte[] sent = ((HttpEntity.Strict) request.entity()).getData().toArray();
+    if (sent.length > MAX_BODY) {
+      throw new TooLargeException();
+    }
     String coding = request.getHeader("Content-Encoding").map(HttpHeader::value).orElse("identity");
     if (coding.equalsIgnoreCase("identity")) {
       return sent;
@@ -78,7 +135,10 @@ final class PolicyRequests {
           CompressedBodies.knows(coding)
               ? CompressedBodies.read(coding, sent, MAX_BODY + 1)
               : new byte[0];
-      if (plain.length > 0 && plain.length <= MAX_BODY) {
+      if (plain.length > MAX_BODY) {
+        throw new TooLargeException();
+      }
+      if (plain.length > 0) {
         return plain;
       }
     } catch (IOException unreadable) {
@@ -89,9 +149,7 @@ final class PolicyRequests {
             + coding
             + "' (expected: "
             + CompressedBodies.KNOWN
-            + ", of at most "
-            + MAX_BODY
-            + " bytes when unpacked). Send them without.");
+            + "). Send them without.");
   }
 
   static long expected(HttpRequest request) {

@@ -112,6 +112,8 @@ final class PolicyRoutes {
     try {
       text = PolicyRequests.text(request);
       whole = PolicyRequests.patches(request) ? MeshPolicies.patched(text, present(name)) : text;
+    } catch (PolicyRequests.TooLargeException tooLarge) {
+      return CompletableFuture.completedStage(PolicyRequests.tooLarge(tooLarge, path));
     } catch (IllegalArgumentException unreadable) {
       String why = String.valueOf(unreadable.getMessage());
       return CompletableFuture.completedStage(

@@ -1,14 +1,22 @@
 package io.actormesh.runtime.admin;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Policy settings as the text of a file, in JSON or YAML. */
 final class SettingsDocument {
 
+  private static final JsonFactory JSON = new JsonFactory();
   private static final char BYTE_ORDER_MARK = '\uFEFF';
   private static final Pattern LINE_END = Pattern.compile("\\r\\n?");
   private static final Pattern COMMENT = Pattern.compile("(#|//).*");
@@ -34,6 +42,37 @@ final class SettingsDocument {
     } catch (CharacterCodingException unreadable) {
       throw new IllegalArgumentException(
           "The settings are no text in UTF-8. Save the file in UTF-8.", unreadable);
+    }
+  }
+
+  /**
+   * Rejects a JSON document that repeats a key. In HOCON, which this method leaves alone, a
+   * repeated key is the defined way to override a value.
+   *
+   * @throws IllegalArgumentException if a key is repeated
+   */
+  static void requireUniqueJsonKeys(String settings) {
+    if (jsonError(settings, false).isEmpty()) {
+      jsonError(settings, true)
+          .ifPresent(
+              duplicate -> {
+                throw new IllegalArgumentException(duplicate + ". Keep one of the values.");
+              });
+    }
+  }
+
+  private static Optional<String> jsonError(String text, boolean detectDuplicates) {
+    try (JsonParser parser = JSON.createParser(text)) {
+      parser.configure(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, detectDuplicates);
+      parser.nextToken();
+      parser.skipChildren();
+      return Optional.empty();
+    } catch (JsonProcessingException invalid) {
+      JsonLocation place = invalid.getLocation();
+      String line = place == null ? "" : "line " + place.getLineNr() + ": ";
+      return Optional.of(line + invalid.getOriginalMessage());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
     }
   }
 

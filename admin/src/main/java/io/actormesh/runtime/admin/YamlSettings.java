@@ -1,82 +1,190 @@
 package io.actormesh.runtime.admin;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
-/** Parses policy settings written in YAML. Nothing in them is passed over. */
+/**
+ * Converts policy settings from YAML to JSON. Aliases and merge keys are resolved. Scalars keep
+ * their spelling, because only the setting knows whether {@code NO} or {@code 0x1F} is text. Values
+ * stay on their lines, so later error messages point into the YAML.
+ */
 final class YamlSettings {
 
-  private static final YAMLFactory YAML =
-      YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
-  private static final JsonFactory JSON = new JsonFactory();
+  /** Twice the limit of a request, which leaves room for JSON's quotes and for aliases. */
+  private static final int MAX_EXPANDED_SIZE = 64 * 1024;
+
+  private static final int MAX_DEPTH = 32;
+
+  /** The scalars that have the same spelling as a JSON literal and after parsing. */
+  private static final Pattern LITERAL =
+      Pattern.compile("true|false|0|-?[1-9][0-9]{0,17}(\\.[0-9]{0,5}[1-9])?|0\\.[0-9]{0,2}[1-9]");
+
+  private static final Set<Tag> TAGS =
+      Set.of(Tag.MAP, Tag.SEQ, Tag.STR, Tag.NULL, Tag.BOOL, Tag.INT, Tag.FLOAT, Tag.TIMESTAMP);
+
+  private final StringBuilder json = new StringBuilder();
+  private int line;
+  private int mergedEntries;
 
   private YamlSettings() {}
 
   /**
-   * The settings; empty if there are none.
+   * Returns the settings as JSON, or an empty string if there are none.
    *
-   * @throws IllegalArgumentException if it is no YAML, has a key twice or a second part, or is no
-   *     section; the message has the line
+   * @throws IllegalArgumentException if the text is not one YAML mapping with unique keys, or
+   *     expands beyond the limit; the message names the line
    */
   static String json(String yaml) {
-    StringWriter json = new StringWriter();
-    try (JsonParser parser = YAML.createParser(yaml);
-        JsonGenerator generator = JSON.createGenerator(json)) {
-      JsonToken first = parser.nextToken();
-      if (first == null || first == JsonToken.VALUE_NULL) {
-        return "";
-      }
-      if (first != JsonToken.START_OBJECT) {
-        throw wrong(parser.currentTokenLocation(), "these are no settings (expected: key: value)");
-      }
-      copy(parser, generator);
-      if (parser.nextToken() != null) {
-        throw wrong(
-            parser.currentTokenLocation(),
-            "a second part begins here (expected: one, without ---)");
-      }
-    } catch (JsonProcessingException unreadable) {
-      throw wrong(unreadable.getLocation(), unreadable.getOriginalMessage());
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
+    List<Node> documents = documents(yaml);
+    if (documents.isEmpty()) {
+      return "";
     }
-    return json.toString();
+    if (documents.size() > 1) {
+      throw invalid(documents.get(1), "a second document begins here (expected: one)");
+    }
+    if (!(documents.get(0) instanceof MappingNode)) {
+      throw invalid(documents.get(0), "the document is not a mapping (expected: key: value)");
+    }
+    YamlSettings converter = new YamlSettings();
+    converter.write(documents.get(0), 0);
+    return converter.json.toString();
   }
 
-  private static void copy(JsonParser parser, JsonGenerator generator) throws IOException {
-    int depth = 0;
-    int line = 1;
-    do {
-      JsonToken token = parser.currentToken();
-      // On the same lines as in YAML, so that what is said of them later names the right ones.
-      for (; line < parser.currentTokenLocation().getLineNr(); line++) {
-        generator.writeRaw('\n');
+  /** Returns the documents that are not empty, as the one after a trailing {@code ---} is. */
+  private static List<Node> documents(String yaml) {
+    LoaderOptions options = new LoaderOptions();
+    // The size of the expansion is limited instead of the number of aliases.
+    options.setMaxAliasesForCollections(MAX_EXPANDED_SIZE);
+    List<Node> documents = new ArrayList<>();
+    try {
+      new Yaml(options).composeAll(new StringReader(yaml)).forEach(documents::add);
+    } catch (MarkedYAMLException unreadable) {
+      throw new IllegalArgumentException(
+          "line " + (unreadable.getProblemMark().getLine() + 1) + ": " + unreadable.getProblem(),
+          unreadable);
+    } catch (YAMLException unreadable) {
+      throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
+    }
+    documents.removeIf(document -> document.getTag().equals(Tag.NULL));
+    return documents;
+  }
+
+  private void write(Node node, int depth) {
+    checkLimits(node, depth);
+    if (!TAGS.contains(node.getTag())) {
+      throw invalid(node, "the tag " + node.getTag() + " is not supported; remove it");
+    }
+    moveTo(node);
+    if (node instanceof MappingNode mapping) {
+      writeMapping(mapping, depth);
+    } else if (node instanceof SequenceNode sequence) {
+      writeSequence(sequence, depth);
+    } else {
+      writeScalar((ScalarNode) node);
+    }
+  }
+
+  private void writeMapping(MappingNode mapping, int depth) {
+    json.append('{');
+    String separator = "";
+    for (Map.Entry<String, NodeTuple> entry : entries(mapping, depth).entrySet()) {
+      json.append(separator);
+      separator = ",";
+      moveTo(entry.getValue().getKeyNode());
+      writeText(entry.getKey());
+      json.append(':');
+      write(entry.getValue().getValueNode(), depth + 1);
+    }
+    json.append('}');
+  }
+
+  private void writeSequence(SequenceNode sequence, int depth) {
+    json.append('[');
+    String separator = "";
+    for (Node element : sequence.getValue()) {
+      json.append(separator);
+      separator = ",";
+      write(element, depth + 1);
+    }
+    json.append(']');
+  }
+
+  private void writeScalar(ScalarNode scalar) {
+    // A forgotten value stays empty text and is reported, whereas null would delete the setting.
+    if (scalar.getTag().equals(Tag.NULL) && !scalar.getValue().isEmpty()) {
+      json.append("null");
+    } else if (!scalar.getTag().equals(Tag.STR) && LITERAL.matcher(scalar.getValue()).matches()) {
+      json.append(scalar.getValue());
+    } else {
+      writeText(scalar.getValue());
+    }
+  }
+
+  private void writeText(String text) {
+    json.append('"');
+    JsonStringEncoder.getInstance().quoteAsString(text, json);
+    json.append('"');
+  }
+
+  /** Returns the mapping's own entries, followed by the merged ones that they do not override. */
+  private Map<String, NodeTuple> entries(MappingNode mapping, int depth) {
+    checkLimits(mapping, depth);
+    Map<String, NodeTuple> entries = new LinkedHashMap<>();
+    List<Node> merged = new ArrayList<>();
+    for (NodeTuple entry : mapping.getValue()) {
+      Node value = entry.getValueNode();
+      if (!(entry.getKeyNode() instanceof ScalarNode key)) {
+        throw invalid(entry.getKeyNode(), "a key must be text");
+      } else if (key.getTag().equals(Tag.MERGE)) {
+        merged.addAll(value instanceof SequenceNode list ? list.getValue() : List.of(value));
+      } else if (entries.put(key.getValue(), entry) != null) {
+        throw invalid(key, "the key '" + key.getValue() + "' is set twice");
       }
-      depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-      if (token.isNumeric() && !asNumber(parser)) {
-        generator.writeString(parser.getText());
-      } else {
-        generator.copyCurrentEvent(parser);
+    }
+    for (Node source : merged) {
+      if (!(source instanceof MappingNode base)) {
+        throw invalid(source, "only mappings can be merged with <<");
       }
-    } while (depth > 0 && parser.nextToken() != null);
+      mergedEntries += 1 + base.getValue().size();
+      entries(base, depth + 1).forEach(entries::putIfAbsent);
+    }
+    return entries;
   }
 
-  /** The version 1.10 and the label 007 are texts, and would be others as numbers. */
-  private static boolean asNumber(JsonParser parser) throws IOException {
-    String text = parser.getText();
-    return parser.getNumberValue().toString().equals(text) || !text.matches("[-+0-9.eE]+");
+  private void checkLimits(Node node, int depth) {
+    if (depth > MAX_DEPTH) {
+      throw invalid(
+          node, "the settings are nested over " + MAX_DEPTH + " levels, or an alias is circular");
+    }
+    if (json.length() + mergedEntries > MAX_EXPANDED_SIZE) {
+      throw invalid(node, "the settings expand to more than " + MAX_EXPANDED_SIZE + " characters");
+    }
   }
 
-  private static IllegalArgumentException wrong(JsonLocation place, String problem) {
-    return new IllegalArgumentException("line " + place.getLineNr() + ": " + problem);
+  private void moveTo(Node node) {
+    for (; line < node.getStartMark().getLine(); line++) {
+      json.append('\n');
+    }
+  }
+
+  private static IllegalArgumentException invalid(Node node, String problem) {
+    return new IllegalArgumentException(
+        "line " + (node.getStartMark().getLine() + 1) + ": " + problem);
   }
 }

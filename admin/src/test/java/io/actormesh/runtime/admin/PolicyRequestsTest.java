@@ -34,7 +34,7 @@ class PolicyRequestsTest {
         """;
     assertThat(yaml(yaml).replace("\n", ""))
         .isEqualTo(
-            "{\"throttle\":{\"rate\":60,\"burst\":1000},\"routes\":[{\"when\":{\"caller\":\"007\"},"
+            "{\"throttle\":{\"rate\":60,\"burst\":\"1_000\"},\"routes\":[{\"when\":{\"caller\":\"007\"},"
                 + "\"to\":\"1.10\"}],\"idempotent\":true,\"deadline\":null}");
   }
 
@@ -43,7 +43,7 @@ class PolicyRequestsTest {
       delimiter = '|',
       value = {
         "throttle: { rate: 1 }/deadline: 1 s/throttle: { burst: 2 } | line 3 | throttle",
-        "deadline: 1 s/---/throttle: { rate: 1 } | line 3 | second part",
+        "deadline: 1 s/---/throttle: { rate: 1 } | line 3 | second document",
         "deadline: [1 | line | ",
         "- deadline | line 1 | expected: key: value",
       })

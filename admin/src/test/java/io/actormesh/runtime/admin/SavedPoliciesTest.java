@@ -88,6 +88,8 @@ class SavedPoliciesTest {
     changes.put("another unit", text -> text.replace("2 s", "2000 ms").replace("16 M", "16384 K"));
     changes.put("a unit as people call it", text -> text.replace("2 s", "2 sec"));
     changes.put("a number in quotes", text -> text.replace("500", "\"500\""));
+    changes.put("a number with a separator", text -> text.replace("500", "\"5_00\""));
+    changes.put("a hexadecimal number", text -> text.replace("500", "\"0x1F4\""));
     changes.put("a number with decimals", text -> text.replace("500", "500.0"));
     changes.put(
         "a text in quotes", text -> text.replaceAll(" shop\\b", " 'shop'".replace('\'', '"')));
@@ -145,7 +147,7 @@ class SavedPoliciesTest {
         "yaml  | 500         | n/a      | throttle.rate       | String:4 | whole number",
         "yaml  | 16 MiB      | ''       | queue-bytes         | String:6 | a size",
         "yaml  | '  rate'    | '\trate' | line                | 4        | TAB",
-        "yaml  | queue-bytes | queue    | line                | 6        | Duplicate",
+        "yaml  | queue-bytes | queue    | line                | 6        | set twice",
       })
   void whatIsNotTheSameIsNamed(
       String format, String from, String to, String key, String line, String why) {

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Parses and formats durations and sizes with units. */
 public final class UnitFormat {
@@ -15,14 +16,22 @@ public final class UnitFormat {
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
 
+  private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}+");
+  private static final Pattern DIGIT_SEPARATOR = Pattern.compile("(?<=\\d)_(?=\\d)");
+
   private UnitFormat() {}
 
   static Optional<Long> integer(ConfigValue value) {
     if (!isNumberOrText(value)) {
       return Optional.empty();
     }
+    String text = text(value);
     try {
-      return Optional.of(new BigDecimal(text(value)).longValueExact());
+      // YAML policies reach this parser as written, so it knows YAML's spellings of a number too.
+      return Optional.of(
+          HEXADECIMAL.matcher(text).matches()
+              ? Long.decode(text)
+              : new BigDecimal(withoutSeparators(text)).longValueExact());
     } catch (ArithmeticException | NumberFormatException notWhole) {
       return Optional.empty();
     }
@@ -33,7 +42,7 @@ public final class UnitFormat {
       return Optional.empty();
     }
     try {
-      double read = Double.parseDouble(text(value));
+      double read = Double.parseDouble(withoutSeparators(text(value)));
       return Double.isNaN(read) ? Optional.empty() : Optional.of(read);
     } catch (NumberFormatException notOne) {
       return Optional.empty();
@@ -58,7 +67,7 @@ public final class UnitFormat {
       return Optional.empty();
     }
     try {
-      return Optional.of(wrapped(value).getBytes("v"));
+      return integer(value).or(() -> Optional.of(wrapped(value).getBytes("v")));
     } catch (ConfigException notOne) {
       // What 2 mb is depends on who writes it, but not 2 mib.
       String text = text(value).toLowerCase(Locale.ROOT);
@@ -100,6 +109,10 @@ public final class UnitFormat {
             ? wrapped(value).getString("v")
             : String.valueOf(value.unwrapped());
     return text.strip();
+  }
+
+  private static String withoutSeparators(String number) {
+    return DIGIT_SEPARATOR.matcher(number).replaceAll("");
   }
 
   private static boolean isNumberOrText(ConfigValue value) {
