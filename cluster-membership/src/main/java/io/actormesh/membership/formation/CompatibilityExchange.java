@@ -48,21 +48,24 @@ public final class CompatibilityExchange {
     Map<String, String> settings = CommonSettings.of(system.settings().config());
     Cluster cluster = Cluster.get(system);
     FormationDecider decider = FormationDecider.of(system);
+    decider.setName(name);
     var unused =
         system.systemActorOf(
             answering(
                 who -> {
                   NodeId member = who.member();
                   String candidate = who.candidate();
+                  boolean joined = isMember(cluster);
                   return member == null
                       ? new Introductions.Introduced(
                           settings,
-                          isMember(cluster),
-                          name,
+                          joined,
+                          joined ? name : decider.memberName(),
                           decider.known(),
                           candidate != null && decider.promise(candidate),
                           members(cluster),
-                          null)
+                          null,
+                          joined ? decider.clusterId() : decider.remembered().id())
                       : Introductions.Introduced.vouching(vouches.test(member));
                 }),
             NAME,

@@ -5,8 +5,10 @@ import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.Standing;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,10 +49,13 @@ final class FormationDecider implements Extension {
   private final NodeProbe probe;
   private final FormationPromise ballot = new FormationPromise();
   private final Config cluster;
-  private volatile KnownMesh known = KnownMesh.NONE;
+  private volatile RememberedCluster remembered = RememberedCluster.NONE;
+  private volatile String name = "";
+  private volatile String clusterId = "";
   private volatile @Nullable FormationRule rule;
   private volatile Verdict.Wait waiting = new Verdict.Wait("", false);
   private Map<String, ProbeResult> last = Map.of();
+  private final Set<String> foreign = new HashSet<>();
   private Object steadyView = Map.of();
   private long steadySince;
 
@@ -64,18 +69,48 @@ final class FormationDecider implements Extension {
     return Id.INSTANCE.apply(system);
   }
 
-  /** What the node knew last; until it is told there is nothing. */
-  void know(KnownMesh mesh) {
-    known = mesh;
+  void remember(RememberedCluster last) {
+    remembered = last;
+  }
+
+  RememberedCluster remembered() {
+    return remembered;
   }
 
   KnownMesh known() {
-    return known;
+    return remembered.mesh();
+  }
+
+  void setName(String nodeName) {
+    name = nodeName;
+  }
+
+  /** Returns the name under which the members of its last cluster remember this node. */
+  String memberName() {
+    return remembered.memberName(name);
+  }
+
+  /** Returns the id of the cluster that this node has joined, or an empty string. */
+  String clusterId() {
+    return clusterId;
+  }
+
+  void setClusterId(String id) {
+    clusterId = id;
+  }
+
+  /** Returns the most recent id that this node or another founder remembers, or an empty string. */
+  synchronized String inheritedClusterId() {
+    return last.values().stream()
+        .filter(answer -> !answer.clusterId().isEmpty())
+        .max(Comparator.comparingLong(answer -> answer.known().changedAt()))
+        .map(ProbeResult::clusterId)
+        .orElse(remembered.id());
   }
 
   /** Whether this node was a member of its last mesh to the end, and may have been removed. */
   boolean returns() {
-    return known.members().containsKey(HostPort.of(self).toString());
+    return known().members().containsKey(HostPort.of(self).toString());
   }
 
   /** Before the first question. */
@@ -118,7 +153,9 @@ final class FormationDecider implements Extension {
     Map<String, CompletionStage<ProbeResult>> asked = new HashMap<>();
     asked.put(
         own,
-        CompletableFuture.completedFuture(new ProbeResult(Standing.FREE, "", known, promised)));
+        CompletableFuture.completedFuture(
+            new ProbeResult(
+                Standing.FREE, memberName(), known(), promised, List.of(), remembered.id())));
     for (String node : toAsk(candidates)) {
       asked.computeIfAbsent(node, there -> probe.ask(address(there), promised ? own : null));
     }
@@ -138,7 +175,7 @@ final class FormationDecider implements Extension {
 
   private synchronized Set<String> toAsk(FormationCandidates candidates) {
     Set<String> nodes = new HashSet<>(candidates.nodes());
-    Stream.concat(Stream.of(known), last.values().stream().map(ProbeResult::known))
+    Stream.concat(Stream.of(known()), last.values().stream().map(ProbeResult::known))
         .forEach(mesh -> nodes.addAll(mesh.members().keySet()));
     last.values().forEach(answer -> nodes.addAll(answer.members()));
     return nodes;
@@ -150,7 +187,19 @@ final class FormationDecider implements Extension {
   }
 
   private synchronized Verdict judge(
-      FormationCandidates candidates, Map<String, ProbeResult> answers) {
+      FormationCandidates candidates, Map<String, ProbeResult> received) {
+    String own = HostPort.of(self).toString();
+    Set<String> trusted = new HashSet<>(candidates.nodes());
+    trusted.add(own);
+    Map<String, ProbeResult> answers = ForeignNodes.hide(received, trusted);
+    received.forEach(
+        (node, answer) -> {
+          if (!answer.equals(answers.get(node)) && foreign.add(node)) {
+            LOG.warn(
+                "Ignoring {}: a former member had this address, but it now belongs to a node of another cluster",
+                node);
+          }
+        });
     last = answers;
     Map<String, Object> view =
         new HashMap<>(Map.of("listed", candidates.nodes(), "unanswered", candidates.unanswered()));
@@ -166,11 +215,10 @@ final class FormationDecider implements Extension {
     if (judge == null) {
       return new Verdict.Wait("the node is not joining yet", false);
     }
-    String own = HostPort.of(self).toString();
     Duration steady = Duration.ofMillis(now - steadySince);
     Verdict verdict = judge.judge(own, candidates, answers, steady);
     if (verdict instanceof Verdict.Join && returns()) {
-      String obstacle = RejoinRule.obstacle(own, known, answers, steady);
+      String obstacle = RejoinRule.obstacle(own, known(), answers, steady);
       verdict = obstacle.isEmpty() ? verdict : new Verdict.Wait(obstacle, true);
     }
     tell(verdict);

@@ -140,6 +140,7 @@ final class FormationRule {
   private static List<String> order(FormationCandidates candidates, KnownMeshes known) {
     Set<String> order = new LinkedHashSet<>(candidates.nodes());
     known.addresses().forEach(order::add);
+    known.returned().forEach(order::add);
     return new ArrayList<>(order);
   }
 

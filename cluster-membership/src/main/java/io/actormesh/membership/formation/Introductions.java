@@ -36,6 +36,8 @@ final class Introductions {
    * @param promised whether the node that asks has its promise
    * @param mesh the members that it sees, by their addresses
    * @param vouches whether the node that asks is a member that no other has lost contact with
+   * @param clusterId the id of its cluster, or the remembered one if it is not a member; empty if
+   *     it has none yet
    */
   record Introduced(
       Map<String, String> settings,
@@ -44,11 +46,12 @@ final class Introductions {
       @Nullable KnownMesh known,
       @Nullable Boolean promised,
       @Nullable List<String> mesh,
-      @Nullable Boolean vouches)
+      @Nullable Boolean vouches,
+      @Nullable String clusterId)
       implements Message {
 
     static Introduced vouching(boolean vouches) {
-      return new Introduced(Map.of(), null, null, null, null, null, vouches);
+      return new Introduced(Map.of(), null, null, null, null, null, vouches, null);
     }
 
     /** What this says of a node's standing. */
@@ -59,7 +62,8 @@ final class Introductions {
           Objects.requireNonNullElse(name, ""),
           Objects.requireNonNullElse(known, KnownMesh.NONE),
           promised == null || promised,
-          joined && mesh != null ? mesh : List.of());
+          joined && mesh != null ? mesh : List.of(),
+          Objects.requireNonNullElse(clusterId, ""));
     }
   }
 }

@@ -167,11 +167,11 @@ public final class Joiner {
     Set<Address> others = new LinkedHashSet<>();
     points.forEach(point -> others.add(point.addressLike(cluster.selfMember().address())));
     others.forEach(compatibility::meet);
-    decider.known().members().keySet().forEach(member -> others.add(decider.address(member)));
     others.remove(cluster.selfMember().address());
     if (!others.isEmpty() && !decider.returns()) {
       // Without this node among them, so that Pekko joins and never forms. One that may have been
-      // removed first makes sure that it would not be again.
+      // removed first makes sure that it would not be again. Remembered addresses are joined only
+      // after a probe has shown that they still belong to the same cluster.
       cluster.manager().tell(new JoinSeedNodes(List.copyOf(others)));
     }
     FormationCandidates candidates =

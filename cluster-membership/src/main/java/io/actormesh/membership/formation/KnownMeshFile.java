@@ -14,7 +14,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +36,12 @@ public final class KnownMeshFile {
   private static final int VERSION = 1;
   private static final String NAME = "members.json";
 
-  private record Content(int format, long changedAt, Map<String, String> members) {}
+  private record Content(
+      int format,
+      long changedAt,
+      Map<String, String> members,
+      @Nullable String clusterId,
+      @Nullable String self) {}
 
   private final Path directory;
   private boolean told;
@@ -44,30 +52,47 @@ public final class KnownMeshFile {
   }
 
   /** What was kept; nothing if there is no file, or none that can be read. */
-  public KnownMesh load() {
+  public RememberedCluster load() {
     Path file = directory.resolve(NAME);
     try {
-      return Files.exists(file) ? read(Files.readAllBytes(file)) : KnownMesh.NONE;
+      return Files.exists(file) ? read(Files.readAllBytes(file)) : RememberedCluster.NONE;
     } catch (IOException | RuntimeException e) {
       LOG.warn(
           "The members of the last mesh in {} cannot be read, and are not waited for: {}",
           file,
           e.toString());
-      return KnownMesh.NONE;
+      return RememberedCluster.NONE;
     }
   }
 
-  private static KnownMesh read(byte[] bytes) throws IOException {
+  private static RememberedCluster read(byte[] bytes) throws IOException {
     Content content = JSON.readValue(bytes, Content.class);
     if (content == null || content.format() != VERSION || content.members() == null) {
       throw new IOException("it is not of format " + VERSION);
     }
-    return new KnownMesh(content.changedAt(), content.members());
+    return new RememberedCluster(
+        new KnownMesh(content.changedAt(), content.members()),
+        Objects.requireNonNullElse(content.clusterId(), ""),
+        Objects.requireNonNullElse(content.self(), ""));
+  }
+
+  /** Records which member wrote the file, unless the file already says so. */
+  public void recordSelf(Predicate<String> isOwnAddress) {
+    RememberedCluster cluster = load();
+    if (cluster.self().isEmpty()) {
+      cluster.mesh().members().keySet().stream()
+          .filter(isOwnAddress)
+          .findFirst()
+          .ifPresent(self -> save(new RememberedCluster(cluster.mesh(), cluster.id(), self)));
+    }
   }
 
   /** Keeps it, whole or not at all, whenever the process or the machine ends. */
-  public void save(KnownMesh mesh) {
-    Content kept = new Content(VERSION, mesh.changedAt(), new TreeMap<>(mesh.members()));
+  public void save(RememberedCluster cluster) {
+    KnownMesh mesh = cluster.mesh();
+    Content kept =
+        new Content(
+            VERSION, mesh.changedAt(), new TreeMap<>(mesh.members()), cluster.id(), cluster.self());
     try {
       Path begun = Files.createDirectories(directory).resolve(NAME + ".new");
       try (FileChannel file = FileChannel.open(begun, CREATE, TRUNCATE_EXISTING, WRITE)) {

@@ -29,6 +29,7 @@ public final class KnownMeshKeeper {
   private final Supplier<MembershipView> view;
   private final Supplier<RegistrySnapshot> registry;
   private final InstantSource clock;
+  private final ClusterIdAgreement agreement;
   private final AtomicBoolean due = new AtomicBoolean();
   private Map<String, String> seen = Map.of();
 
@@ -44,6 +45,7 @@ public final class KnownMeshKeeper {
     this.view = view;
     this.registry = registry;
     this.clock = clock;
+    this.agreement = new ClusterIdAgreement(system, this::scheduleUpdate);
   }
 
   /**
@@ -58,7 +60,7 @@ public final class KnownMeshKeeper {
       Supplier<RegistrySnapshot> registry,
       InstantSource clock) {
     KnownMeshKeeper keeper = new KnownMeshKeeper(system, file, view, registry, clock);
-    file.map(KnownMeshFile::load).ifPresent(keeper.decider::know);
+    file.map(KnownMeshFile::load).ifPresent(keeper.decider::remember);
     return keeper;
   }
 
@@ -68,6 +70,13 @@ public final class KnownMeshKeeper {
    * @param news is looked up here
    */
   public void changed(Object news) {
+    if (status().filter(MemberStatus::started).isPresent()) {
+      agreement.start();
+    }
+    scheduleUpdate();
+  }
+
+  private void scheduleUpdate() {
     boolean leaving = status().filter(status -> !status.started()).isPresent();
     if (due.compareAndSet(false, true)) {
       system
@@ -93,11 +102,19 @@ public final class KnownMeshKeeper {
     Map<String, String> members = members(view.get(), registry.get());
     if (status.get().started() && !members.equals(seen)) {
       seen = members;
-      changed(members);
-    } else if (!members.equals(decider.known().members())) {
-      KnownMesh mesh = new KnownMesh(clock.millis(), members);
-      decider.know(mesh);
-      file.ifPresent(kept -> kept.save(mesh));
+      scheduleUpdate();
+      return;
+    }
+    RememberedCluster before = decider.remembered();
+    String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
+    String self = view.get().self().address();
+    boolean sameMembers = members.equals(before.mesh().members());
+    RememberedCluster now =
+        new RememberedCluster(
+            sameMembers ? before.mesh() : new KnownMesh(clock.millis(), members), id, self);
+    if (!now.equals(before)) {
+      decider.remember(now);
+      file.ifPresent(kept -> kept.save(now));
     }
   }
 

@@ -106,10 +106,27 @@ final class KnownMeshes {
     return known.mesh().members().entrySet().stream();
   }
 
-  /** One that has moved is known by its name. */
+  /** Returns the addresses of the nodes that are here and were members, at any address. */
+  Stream<String> returned() {
+    return nodes.entrySet().stream()
+        .filter(node -> node.getValue().standing() == Standing.FREE)
+        .filter(node -> isMemberName(node.getValue().name()))
+        .map(Map.Entry::getKey)
+        .sorted();
+  }
+
+  private boolean isMemberName(String name) {
+    return !name.isEmpty()
+        && newest.stream().anyMatch(known -> known.mesh().members().containsValue(name));
+  }
+
+  /**
+   * Returns whether a member is present under its name, or a new node has taken its address. A
+   * member that has moved to another member's address does not count for both.
+   */
   private boolean here(Map.Entry<String, String> member) {
     ProbeResult answer = nodes.get(member.getKey());
-    return (answer != null && answer.standing() == Standing.FREE)
+    return (answer != null && answer.standing() == Standing.FREE && !isMemberName(answer.name()))
         || (!member.getValue().isEmpty()
             && nodes.values().stream()
                 .filter(node -> node.standing() == Standing.FREE)

@@ -10,9 +10,15 @@ import java.util.List;
  * @param known the mesh that it knew last
  * @param promised whether it joins this node if this one forms a mesh, and no other
  * @param members addresses of the members that it sees now; empty if it belongs to no mesh
+ * @param clusterId the id of its cluster, or of the one that it remembers; empty if it has none
  */
 record ProbeResult(
-    Standing standing, String name, KnownMesh known, boolean promised, List<String> members) {
+    Standing standing,
+    String name,
+    KnownMesh known,
+    boolean promised,
+    List<String> members,
+    String clusterId) {
 
   ProbeResult {
     members = List.copyOf(members);
@@ -20,7 +26,7 @@ record ProbeResult(
 
   /** Of a node that belongs to no mesh, or does not say who else does. */
   ProbeResult(Standing standing, String name, KnownMesh known, boolean promised) {
-    this(standing, name, known, promised, List.of());
+    this(standing, name, known, promised, List.of(), "");
   }
 
   enum Standing {

@@ -140,7 +140,9 @@ class FormationTest {
     for (TestNode other : List.of(second, third)) {
       TestNode.join(other.start(alone, Optional.empty()));
     }
-    await().atMost(PATIENCE).until(() -> new KnownMeshFile(folder).load().members().size() == 3);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> new KnownMeshFile(folder).load().mesh().members().size() == 3);
     first.kill();
 
     TestNode again = node("first");

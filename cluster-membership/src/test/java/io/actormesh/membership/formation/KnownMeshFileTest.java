@@ -28,10 +28,21 @@ class KnownMeshFileTest {
 
   @Test
   void whatIsKeptIsReadAgainAndLaterStatesReplaceIt() {
-    assertThat(file().load()).isEqualTo(KnownMesh.NONE);
-    file().save(new KnownMesh(1, Map.of("10.0.0.3:7355", "c")));
-    file().save(MESH);
-    assertThat(file().load()).isEqualTo(MESH);
+    assertThat(file().load()).isEqualTo(RememberedCluster.NONE);
+    file().save(new RememberedCluster(new KnownMesh(1, Map.of("10.0.0.3:7355", "c")), "", ""));
+    RememberedCluster later = new RememberedCluster(MESH, "id-1", "10.0.0.1:7355");
+    file().save(later);
+    assertThat(file().load()).isEqualTo(later);
+  }
+
+  @Test
+  void theOwnAddressIsRecordedOnlyIfTheFileHasNone() {
+    file().save(new RememberedCluster(MESH, "", ""));
+
+    file().recordSelf("10.0.0.2:7355"::equals);
+    file().recordSelf("10.0.0.1:7355"::equals);
+
+    assertThat(file().load().memberName("10.0.0.9:7355")).isEqualTo("b");
   }
 
   @Test
@@ -40,7 +51,7 @@ class KnownMeshFileTest {
         stored(),
         "{\"format\":1,\"changedAt\":1767225600000,\"more\":{\"x\":1},"
             + "\"members\":{\"10.0.0.1:7355\":\"a\",\"10.0.0.2:7355\":\"b\"}}");
-    assertThat(file().load()).isEqualTo(MESH);
+    assertThat(file().load()).isEqualTo(new RememberedCluster(MESH, "", ""));
   }
 
   @ParameterizedTest
@@ -55,6 +66,6 @@ class KnownMeshFileTest {
       })
   void aFileThatCannotBeReadCountsAsNone(String content) throws IOException {
     Files.writeString(stored(), content);
-    assertThat(file().load()).isEqualTo(KnownMesh.NONE);
+    assertThat(file().load()).isEqualTo(RememberedCluster.NONE);
   }
 }

@@ -47,7 +47,7 @@ class RejoinRuleTest {
       answers.put(
           address(node.substring(0, 1)),
           standing == Standing.MEMBER
-              ? new ProbeResult(standing, "", LAST, true, listed)
+              ? new ProbeResult(standing, "", LAST, true, listed, "")
               : ProbeResult.of(standing));
     }
     return answers;

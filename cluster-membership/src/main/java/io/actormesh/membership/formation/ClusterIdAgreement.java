@@ -1,0 +1,108 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.formation.Introductions.Introduced;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Learns the cluster's id after this node has joined.
+ *
+ * <p>The oldest member that supports ids decides. It keeps the id that it or the other founders
+ * remember, and otherwise creates one. Members of earlier releases are skipped, so a cluster gets
+ * its id during a rolling update. A node never changes the id while it runs.
+ */
+final class ClusterIdAgreement {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterIdAgreement.class);
+  private static final Duration RETRY = Duration.ofMillis(500);
+
+  private final ActorSystem<?> system;
+  private final FormationDecider decider;
+  private final CompatibilityExchange exchange;
+  private final Runnable onAgreed;
+  private final AtomicBoolean started = new AtomicBoolean();
+
+  ClusterIdAgreement(ActorSystem<?> system, Runnable onAgreed) {
+    this.system = system;
+    this.decider = FormationDecider.of(system);
+    this.exchange = new CompatibilityExchange(system);
+    this.onAgreed = onAgreed;
+  }
+
+  /** Starts asking until the id is known. Later calls have no effect. */
+  void start() {
+    if (started.compareAndSet(false, true)) {
+      attempt();
+    }
+  }
+
+  private void attempt() {
+    List<Address> byAge =
+        StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+            .filter(member -> member.status().equals(MemberStatus.up()))
+            .sorted(Member.ageOrdering())
+            .map(Member::address)
+            .toList();
+    var unused =
+        askInOrder(byAge.iterator())
+            .exceptionally(silent -> "")
+            .thenAccept(
+                id -> {
+                  if (id.isEmpty()) {
+                    retryLater();
+                  } else {
+                    LOG.debug("The cluster's id is {}", id);
+                    decider.setClusterId(id);
+                    onAgreed.run();
+                  }
+                });
+  }
+
+  /** Completes with an empty string if the member that decides has no id yet. */
+  private CompletionStage<String> askInOrder(Iterator<Address> members) {
+    if (!members.hasNext()) {
+      return CompletableFuture.completedFuture("");
+    }
+    Address member = members.next();
+    if (member.equals(Cluster.get(system).selfMember().address())) {
+      String inherited = decider.inheritedClusterId();
+      return CompletableFuture.completedFuture(
+          inherited.isEmpty() ? UUID.randomUUID().toString() : inherited);
+    }
+    return exchange.ask(member, null).thenCompose(answer -> idOrNext(answer, members));
+  }
+
+  private CompletionStage<String> idOrNext(Introduced answer, Iterator<Address> members) {
+    String id = answer.clusterId();
+    if (id == null) {
+      return askInOrder(members);
+    }
+    // A node that is not a member answers with the id that it remembers.
+    return CompletableFuture.completedFuture(Boolean.TRUE.equals(answer.member()) ? id : "");
+  }
+
+  private void retryLater() {
+    system
+        .scheduler()
+        .scheduleOnce(
+            RETRY,
+            this::attempt,
+            system
+                .dispatchers()
+                .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+  }
+}
