@@ -69,7 +69,7 @@ final class CollectedFacts {
     return new MeshFacts(
         nodes.stream().filter(NodeView::self).map(NodeView::name).findFirst().orElse(""),
         now,
-        nodes.stream().map(node -> node(node, after, began, now)).toList(),
+        nodes.stream().map(node -> node(mesh, node, after, began, now)).toList(),
         mesh.services().stream().map(each -> service(mesh, each, then, lately)).toList(),
         after.nodes().stream().map(node -> ingress(node, before)).toList());
   }
@@ -99,12 +99,12 @@ final class CollectedFacts {
   }
 
   private static NodeFacts node(
-      NodeView node, CollectedFigures figures, Instant began, Instant now) {
+      MeshView mesh, NodeView node, CollectedFigures figures, Instant began, Instant now) {
     return new NodeFacts(
         node.name(),
         node.version(),
         node.reachable(),
-        node.lostBy(),
+        mesh.lostBy(node),
         node.state().equals("DRAINING") || LEAVING.contains(node.member()),
         Instant.parse(node.since()).truncatedTo(ChronoUnit.SECONDS),
         figures(figures, node.name())
@@ -151,7 +151,8 @@ final class CollectedFacts {
                 - edges(before, service).mapToLong(EdgeFigures::calls).sum()),
         lately(service, LIMITS, before, after),
         lately(service, FAILURES, before, after),
-        medians(service.name(), after));
+        medians(service.name(), after),
+        mesh.injectsFaults(service.name()));
   }
 
   /** Of nodes that have served more than one call, which may be chance. */
@@ -191,6 +192,16 @@ final class CollectedFacts {
         .map(node -> node.condition().failedCalls().getOrDefault(service.name(), Map.of()))
         .mapToLong(codes -> codes.getOrDefault(failure.code(), 0L))
         .sum();
+  }
+
+  /** Returns whether attempts to call the service have failed in the last seconds. */
+  static boolean hasRecentFailures(String service, CollectedFigures figures) {
+    return figures.nodes().stream()
+        .flatMap(node -> node.edges().stream())
+        .anyMatch(
+            edge ->
+                edge.service().equals(service)
+                    && edge.failuresPerSecond() > edge.rejectedPerSecond());
   }
 
   private static Stream<EdgeFigures> edges(CollectedFigures figures, ServiceSummary service) {

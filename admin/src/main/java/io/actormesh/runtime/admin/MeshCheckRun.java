@@ -1,8 +1,10 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.check.FindingCode;
 import io.actormesh.runtime.check.MeshCheck;
 import io.actormesh.runtime.check.MeshFacts;
 import io.actormesh.runtime.check.MeshFinding;
+import io.actormesh.runtime.check.ServiceFacts;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,10 +13,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Checks the mesh: collects statistics of all nodes twice and compares them. */
+/** Checks the mesh: collects statistics of all nodes at least twice and compares them. */
 final class MeshCheckRun {
 
-  private static final long WATCHED_MILLIS = 1000;
+  private static final long ROUND_MILLIS = 1000;
+  private static final int MAX_ROUNDS = 8;
+
+  /** The rounds after which a link that still connects, or an idle service, is not waited for. */
+  private static final int MAX_IDLE_ROUNDS = 3;
+
+  /** The number of calls that shows whether more than a few percent fail. */
+  private static final int ENOUGH_CALLS = 100;
 
   private final MeshView mesh;
   private final Supplier<CompletionStage<CollectedFigures>> look;
@@ -36,21 +45,43 @@ final class MeshCheckRun {
   record Result(int nodes, int services, List<MeshFinding> findings) {}
 
   CompletionStage<Result> make() {
-    return look.get()
-        .thenCompose(
-            before ->
-                CompletableFuture.supplyAsync(
-                        mesh::now,
-                        CompletableFuture.delayedExecutor(
-                            WATCHED_MILLIS, TimeUnit.MILLISECONDS, executor))
-                    .thenCompose(
-                        began ->
-                            look.get()
-                                .thenApplyAsync(after -> judge(before, after, began), executor)));
+    var unused = mesh.probeLinks();
+    return look.get().thenCompose(before -> watch(before, 1));
   }
 
-  private Result judge(CollectedFigures before, CollectedFigures after, Instant began) {
+  private CompletionStage<Result> watch(CollectedFigures before, int round) {
+    Executor later =
+        CompletableFuture.delayedExecutor(ROUND_MILLIS, TimeUnit.MILLISECONDS, executor);
+    return CompletableFuture.supplyAsync(mesh::now, later)
+        .thenCompose(
+            began ->
+                look.get().thenComposeAsync(after -> judge(before, after, began, round), executor));
+  }
+
+  private CompletionStage<Result> judge(
+      CollectedFigures before, CollectedFigures after, Instant began, int round) {
+    boolean connecting = round < MAX_IDLE_ROUNDS && mesh.probeLinks();
     MeshFacts facts = CollectedFacts.of(mesh, before, after, began);
-    return new Result(facts.nodes().size(), facts.services().size(), MeshCheck.of(facts));
+    List<MeshFinding> findings = MeshCheck.of(facts);
+    boolean undecided =
+        facts.services().stream()
+            .filter(service -> service.calls() > 0 || round < MAX_IDLE_ROUNDS)
+            .anyMatch(service -> needsMoreCalls(service, after, findings));
+    // A node that does not answer makes each round take seconds longer.
+    return (connecting || undecided) && round < MAX_ROUNDS && after.missing().isEmpty()
+        ? watch(before, round + 1)
+        : CompletableFuture.completedStage(
+            new Result(facts.nodes().size(), facts.services().size(), findings));
+  }
+
+  private static boolean needsMoreCalls(
+      ServiceFacts service, CollectedFigures figures, List<MeshFinding> findings) {
+    return service.calls() < ENOUGH_CALLS
+        && (!service.failed().isEmpty()
+            || CollectedFacts.hasRecentFailures(service.name(), figures))
+        && findings.stream()
+            .filter(
+                each -> each.code() == FindingCode.FAILURES || each.code() == FindingCode.LIMITS)
+            .noneMatch(each -> each.about().equals("service " + service.name()));
   }
 }

@@ -44,4 +44,24 @@ public interface MeshView {
    * @param attributes what the call would bring, such as {@code operation}, {@code header:x-canary}
    */
   Optional<Map<String, Object>> explain(String service, Map<String, String> attributes);
+
+  /** Returns whether the policy of a service has {@code faults} rules. */
+  default boolean injectsFaults(String service) {
+    return false;
+  }
+
+  /**
+   * Opens a link to each node that hosts a service, so that {@link #lostBy} shows those that cannot
+   * be reached.
+   *
+   * @return whether a link is still trying to connect
+   */
+  default boolean probeLinks() {
+    return false;
+  }
+
+  /** Returns the callers that cannot reach a node. This node counts even if no other agrees. */
+  default List<String> lostBy(NodeView node) {
+    return node.lostBy();
+  }
 }

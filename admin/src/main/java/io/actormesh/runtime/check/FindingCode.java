@@ -14,8 +14,9 @@ public enum FindingCode {
   LIMITS(
       "CHECK-LIMITS",
       "Limits refuse more than 1 % of a service's calls, or of an ingress's requests."),
+  FAULTS("CHECK-FAULTS", "A policy injects faults into the calls of a service."),
   SLOW("CHECK-SLOW", "A service takes five times as long on a node as on the others."),
-  CERTIFICATES("CHECK-CERTIFICATES", "A certificate expires within 14 days, or has expired."),
+  CERTIFICATES("CHECK-CERTIFICATES", "A certificate expires soon, or has expired."),
   VERSIONS("CHECK-VERSIONS", "Nodes run different versions of the application."),
   CLOCKS("CHECK-CLOCKS", "A node's clock is more than 1 s off."),
   DRAINING("CHECK-DRAINING", "A node is on its way out of the mesh."),

@@ -15,6 +15,7 @@ public final class MeshCheck {
           ContractSkew::of,
           OutdatedPolicies::of,
           FailingCalls::of,
+          InjectedFaults::of,
           SlowNodes::of,
           ExpiringCertificates::of,
           VersionSkew::of,

@@ -14,6 +14,7 @@ import java.util.Map;
  * @param refused those that a limit refused, by the failure's code
  * @param failed those that failed otherwise by no fault of the callers', by the failure's code
  * @param medianMicros how long its calls take on each node that has served some in the last seconds
+ * @param injectsFaults whether its policy has {@code faults} rules
  */
 public record ServiceFacts(
     String name,
@@ -24,7 +25,8 @@ public record ServiceFacts(
     long calls,
     Map<String, Long> refused,
     Map<String, Long> failed,
-    Map<String, Double> medianMicros) {
+    Map<String, Double> medianMicros,
+    boolean injectsFaults) {
 
   public ServiceFacts {
     schemas = Map.copyOf(schemas);
@@ -43,6 +45,6 @@ public record ServiceFacts(
       long calls,
       Map<String, Long> refused,
       Map<String, Long> failed) {
-    this(name, instances, ready, panic, schemas, calls, refused, failed, Map.of());
+    this(name, instances, ready, panic, schemas, calls, refused, failed, Map.of(), false);
   }
 }

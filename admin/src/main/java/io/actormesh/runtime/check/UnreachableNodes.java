@@ -30,7 +30,8 @@ final class UnreachableNodes {
               "It is a member, but gets no calls: contact was lost by "
                   + String.join(", ", node.lostBy())
                   + ".",
-              "See whether its link port can be reached from there, and what its log says."));
+              "Calls use its link port, not its cluster port. Open that port between the nodes; behind"
+                  + " NAT, set actormesh.link.port (MESH_LINK_PORT) and map it too."));
     }
     return node.reported().answered()
         ? Optional.empty()

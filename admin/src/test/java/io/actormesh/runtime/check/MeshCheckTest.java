@@ -75,7 +75,8 @@ class MeshCheckTest {
   }
 
   private static ServiceFacts taking(Map<String, Double> medians) {
-    return new ServiceFacts("greeter", 3, 3, false, Map.of(), 1000, Map.of(), Map.of(), medians);
+    return new ServiceFacts(
+        "greeter", 3, 3, false, Map.of(), 1000, Map.of(), Map.of(), medians, false);
   }
 
   @Test

@@ -43,7 +43,9 @@ public final class ConsulRegistration {
   private @Nullable CheckState lastTold;
   private @Nullable String maintenance;
   private Optional<String> token = Optional.empty();
-  private String trouble = "";
+
+  /** The reason why the last request failed; empty if it succeeded. */
+  private volatile String trouble = "";
 
   private ConsulRegistration(
       ConsulClient client,
@@ -81,6 +83,11 @@ public final class ConsulRegistration {
   /** Tells Consul now; the stage completes when it has answered, or has not. */
   public CompletionStage<Void> refresh() {
     return inTurn(this::tell);
+  }
+
+  /** Returns the reason why the last request to Consul failed, if it did. */
+  public Optional<String> problem() {
+    return Optional.of(trouble).filter(text -> !text.isEmpty());
   }
 
   /** Takes the entry out of rotation until it is removed. */

@@ -9,6 +9,7 @@ import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.ingress.ExposedService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -45,9 +46,19 @@ final class ConsulRegistrations {
     this.client = byConsul() || settings.publish() ? new ConsulClient(settings, executor) : null;
   }
 
-  /** What an operator should know of its certificates. */
+  /** Returns the problems with Consul's availability and with the client's certificates. */
   List<String> warnings() {
-    return client == null ? List.of() : client.warnings();
+    List<String> warnings = new ArrayList<>(client == null ? List.of() : client.warnings());
+    entries.stream()
+        .flatMap(entry -> entry.problem().stream())
+        .findFirst()
+        .ifPresent(
+            problem ->
+                warnings.add(
+                    "This node cannot update its registration, so new nodes and callers that look"
+                        + " it up in Consul may not find it: "
+                        + problem));
+    return warnings;
   }
 
   /** Lets other nodes find the admin port, at which they ask for a mesh to join. */

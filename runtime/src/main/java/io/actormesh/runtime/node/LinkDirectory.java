@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.NodeHealth.Contact;
@@ -13,6 +14,7 @@ import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.LinkTransport;
 import io.actormesh.runtime.link.LocalLink;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -72,6 +74,20 @@ final class LinkDirectory {
         var unused = to(endpoint);
       }
     }
+  }
+
+  /**
+   * Opens a link to every other ready node that hosts a service, and returns the states by name.
+   */
+  Map<String, LinkState> openToAllHosts(NodeId self) {
+    Map<String, LinkState> states = new HashMap<>();
+    for (NodeEntry entry : endpoints.snapshot().entries().values()) {
+      NodeId id = entry.node().id();
+      if (!id.equals(self) && entry.state() == NodeState.READY && !entry.services().isEmpty()) {
+        states.put(entry.node().name(), open(id).state());
+      }
+    }
+    return states;
   }
 
   /** What a link has learned of its peer. */

@@ -13,6 +13,7 @@ import io.actormesh.runtime.admin.NodeView;
 import io.actormesh.runtime.admin.ServiceSummary;
 import io.actormesh.runtime.admin.ServiceView;
 import io.actormesh.runtime.client.CallExplanation;
+import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.mirror.MirrorStats;
 import io.actormesh.runtime.mirror.MirroredCall;
 import io.actormesh.runtime.node.StateExplanations.Standing;
@@ -206,5 +207,22 @@ final class NodeMeshView implements MeshView {
         standing.why(),
         standing.since().toString(),
         endpoint.inFlight());
+  }
+
+  @Override
+  public boolean injectsFaults(String service) {
+    return !node.plan().policies().of(service).current().traffic().faults().isEmpty();
+  }
+
+  @Override
+  public boolean probeLinks() {
+    return node.links().openToAllHosts(node.id()).values().stream()
+        .anyMatch(state -> state == LinkState.CONNECTING || state == LinkState.DOWN);
+  }
+
+  @Override
+  public List<String> lostBy(NodeView other) {
+    boolean down = node.links().openToAllHosts(node.id()).get(other.name()) == LinkState.DOWN;
+    return down && other.lostBy().isEmpty() ? List.of(node.name()) : other.lostBy();
   }
 }

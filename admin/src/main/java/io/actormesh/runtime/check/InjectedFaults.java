@@ -1,0 +1,26 @@
+package io.actormesh.runtime.check;
+
+import java.util.stream.Stream;
+
+/** Finds services whose policy injects faults. */
+final class InjectedFaults {
+
+  private InjectedFaults() {}
+
+  static Stream<MeshFinding> of(MeshFacts facts) {
+    return facts.services().stream()
+        .filter(ServiceFacts::injectsFaults)
+        .map(InjectedFaults::finding);
+  }
+
+  private static MeshFinding finding(ServiceFacts service) {
+    return new MeshFinding(
+        FindingCode.FAULTS,
+        Severity.WARNING,
+        "service " + service.name(),
+        "Its policy has 'faults' rules, which delay or refuse calls on purpose.",
+        "When the experiment is over, remove them: meshctl policies put "
+            + service.name()
+            + " --merge --set 'faults = []'");
+  }
+}
