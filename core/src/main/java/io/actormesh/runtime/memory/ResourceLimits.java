@@ -1,0 +1,96 @@
+package io.actormesh.runtime.memory;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.actormesh.runtime.SuppressForbidden;
+import io.netty.util.internal.PlatformDependent;
+import java.lang.management.ManagementFactory;
+
+/**
+ * The limits of a JVM, and the share of them that each budget of a node receives.
+ *
+ * <p>The shares of the heap add up to three quarters. They are reached together only if clients
+ * exhaust every budget at once.
+ *
+ * @param heap the maximum heap size in bytes
+ * @param direct the maximum direct memory in bytes
+ * @param descriptors the maximum number of open file descriptors
+ */
+public record ResourceLimits(long heap, long direct, long descriptors) {
+
+  private static final int KIB = 1024;
+
+  /** The heap that an ingress connection needs before its buffers are counted. */
+  private static final int CONNECTION_BYTES = 12 * KIB;
+
+  private static final int TLS_CONNECTION_BYTES = 24 * KIB;
+
+  /** The heap that a connection of Pekko HTTP's server needs. */
+  private static final int ADMIN_CONNECTION_BYTES = 64 * KIB;
+
+  /** The minimum reserve for the class path, logs, database, cluster and links. */
+  private static final int MIN_RESERVED_DESCRIPTORS = 384;
+
+  private static final int MIN_CONNECTIONS = 16;
+
+  private static final class Jvm {
+    static final ResourceLimits LIMITS =
+        new ResourceLimits(
+            Runtime.getRuntime().maxMemory(),
+            PlatformDependent.maxDirectMemory(),
+            maxDescriptors());
+  }
+
+  /** Returns the limits of this JVM. */
+  public static ResourceLimits ofJvm() {
+    return Jvm.LIMITS;
+  }
+
+  @SuppressForbidden("the JDK has no other source for the limit")
+  private static long maxDescriptors() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+            && unix.getMaxFileDescriptorCount() > 0
+        ? unix.getMaxFileDescriptorCount()
+        : Integer.MAX_VALUE;
+  }
+
+  /** Returns the budget for request bodies and the messages decoded from them. */
+  public long requestBodies() {
+    return heap / 4;
+  }
+
+  /** Returns the budget for unprocessed input and unsent output of ingress connections. */
+  public long ingressBuffers() {
+    return Math.min(heap / 8, direct / 4);
+  }
+
+  /** Returns the budget for the messages of queued and running calls. */
+  public long hostedCalls() {
+    return Math.min(heap / 8, direct / 4);
+  }
+
+  /** Returns the budget for unsent replies, reassembly and stream buffers of links. */
+  public long linkBuffers() {
+    return direct / 8 * 3;
+  }
+
+  /** Returns the number of ingress connections that the heap can hold. */
+  public int ingressConnectionsByHeap(boolean tls) {
+    return atLeastMinimum(heap / 16 * 3 / (tls ? TLS_CONNECTION_BYTES : CONNECTION_BYTES));
+  }
+
+  /** Returns the number of ingress connections that leave descriptors for everything else. */
+  public int ingressConnectionsByDescriptors() {
+    long reserve = Math.max(MIN_RESERVED_DESCRIPTORS, descriptors / 16);
+    return atLeastMinimum(descriptors - reserve - adminConnections());
+  }
+
+  /** Returns the maximum number of connections of the admin port. */
+  public int adminConnections() {
+    long fitting = Math.min(heap / 16 / ADMIN_CONNECTION_BYTES, descriptors / 16);
+    return atLeastMinimum(Math.min(fitting, KIB));
+  }
+
+  private static int atLeastMinimum(long connections) {
+    return (int) Math.max(MIN_CONNECTIONS, Math.min(Integer.MAX_VALUE, connections));
+  }
+}

@@ -1,0 +1,7 @@
+/** Budgets that bound the memory and file descriptors that clients and peers can occupy. */
+@CheckReturnValue
+@NullMarked
+package io.actormesh.runtime.memory;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;
