@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.testkit.MeshCluster;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -70,11 +71,50 @@ class PostgresOperationsTest {
           diaries.post("/diary/append", "{\"key\":\"a\",\"text\":\"second\"}");
       locker.rollback();
 
-      assertThat(response.statusCode()).as(response.body()).isEqualTo(507);
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(520);
       assertThat(response.headers().firstValue("Retry-After")).isEmpty();
       diaries.awaitAdmin("/mesh/v1/check", "Writes failed for actors of diary");
       diaries.awaitAdmin("/mesh/v1/nodes", "Writes took over 1 s for actors of diary");
       assertThat(diaries.admin("GET", "/metrics").body()).contains("mesh_state_writes_total");
+    }
+  }
+
+  @Test
+  void curlDoesNotRepeatAWriteThatMissedItsDeadline() throws Exception {
+    String url = create("late_write");
+    try (Diaries diaries = new Diaries(1, PostgresServer.settings(url));
+        Connection locker = Sql.connect(url);
+        Statement lock = locker.createStatement()) {
+      get(diaries.append("a", "first"));
+      locker.setAutoCommit(false);
+      lock.execute("lock event_journal in share mode");
+
+      Process curl =
+          new ProcessBuilder(
+                  "curl",
+                  "--silent",
+                  "--noproxy",
+                  "*",
+                  "--max-time",
+                  "30",
+                  "--retry",
+                  "2",
+                  "--header",
+                  "Mesh-Deadline: 2s",
+                  "--header",
+                  "Content-Type: application/json",
+                  "--data",
+                  "{\"key\":\"a\",\"text\":\"second\"}",
+                  diaries.mesh().uri("/diary/append").toString())
+              .start();
+      String answers = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      locker.rollback();
+
+      assertThat(answers).containsOnlyOnce("\"requestId\"").contains("\"status\":520");
+      await()
+          .atMost(60, SECONDS)
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(diaries.read("a")).containsExactly("first", "second"));
     }
   }
 

@@ -6,12 +6,14 @@ import io.actormesh.runtime.coding.CompressedAnswers;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -86,9 +88,18 @@ public final class AdminServer {
     CompletionStage<HttpResponse> answer(HttpRequest request);
   }
 
-  /** Browsers leave [ ] | { } in queries as they are. */
+  /**
+   * Browsers leave [ ] | { } in queries unescaped, and send the cookies of all applications on the
+   * same host in one header.
+   */
   private static final Config RELAXED =
-      ConfigFactory.parseString("pekko.http.server.parsing.uri-parsing-mode = relaxed");
+      ConfigFactory.parseString(
+          """
+          pekko.http.server.parsing {
+            uri-parsing-mode = relaxed
+            max-header-value-length = 32k
+          }
+          """);
 
   private AdminServer(ServerBinding binding, MountedHandlers handlers, Readiness readiness) {
     this.binding = binding;
@@ -130,6 +141,7 @@ public final class AdminServer {
         .withSettings(
             ServerSettings.create(RELAXED.withFallback(system.settings().config()))
                 .withRemoteAddressAttribute(true)
+                .withMaxConnections(maxConnections(system))
                 // HEAD is answered as GET, without the body.
                 .withTransparentHeadRequests(true)
                 // For HTTP/1.0, which health checks of load balancers use.
@@ -166,6 +178,11 @@ public final class AdminServer {
     return binding.terminate(patience).thenAccept(terminated -> {});
   }
 
+  private static int maxConnections(ActorSystem<?> system) {
+    int configured = system.settings().config().getInt("pekko.http.server.max-connections");
+    return Math.min(configured, ResourceLimits.ofJvm().adminConnections());
+  }
+
   private static AdminRoutes routes(
       Sources sources, Readiness readiness, ExecutionContextExecutor executor) {
     Supplier<NodeFigures> own =
@@ -193,7 +210,13 @@ public final class AdminServer {
       ActorSystem<?> system, Routes routes, HttpRequest request) {
     if (PolicyRequests.bringBody(request)) {
       return PolicyRequests.withBody(request, system)
-          .thenCompose(routes::answer)
+          .handle(
+              (whole, failure) ->
+                  failure == null
+                      ? routes.answer(whole)
+                      : CompletableFuture.completedStage(
+                          DiscardedBody.closing(PolicyRequests.unreadable(request, failure))))
+          .thenCompose(answer -> answer)
           .exceptionally(failure -> failed(request, failure));
     }
     return DiscardedBody.discard(request, system)

@@ -78,6 +78,9 @@ final class Call<C> implements LimitedCall, Work {
   /** Its span, if it is recorded. */
   @Nullable CallSpan span;
 
+  /** The value of {@link CallOptions#messageBytes}. */
+  int messageBytes;
+
   /** How many layers have passed the call on; they see its end. */
   int depth;
 

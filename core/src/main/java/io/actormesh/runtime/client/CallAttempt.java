@@ -159,6 +159,11 @@ final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
+  public int messageBytes() {
+    return call.messageBytes;
+  }
+
+  @Override
   public int client() {
     return call.client();
   }

@@ -72,6 +72,7 @@ final class CallFactory<C> {
           "operation: " + operation.name() + " (expected: one of service " + contract.name() + ")");
     }
     Call<C> call = new Call<>(path, target, message, terms(operation, source, options), whenEnded);
+    call.messageBytes = options.messageBytes();
     Priority ruled = call.service.traffic().priority(call);
     if (ruled != null) {
       call.priority = ruled;

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param inline whether the future completes on the link's thread at once, for code that neither
  *     blocks nor computes long, instead of on the mesh's executor
  * @param report is told what the call took
+ * @param messageBytes an estimate of the message's heap size, which counts against the memory
+ *     budget of a service in the same process; 0 = unknown
  */
 public record CallOptions(
     @Nullable Duration deadline,
@@ -37,7 +39,26 @@ public record CallOptions(
     Baggage baggage,
     @Nullable Session session,
     boolean inline,
-    @Nullable CallReport report) {
+    @Nullable CallReport report,
+    int messageBytes) {
+
+  /** Creates options for a message of unknown size. */
+  public CallOptions(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      @Nullable String caller,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      int flow,
+      @Nullable String route,
+      Baggage baggage,
+      @Nullable Session session,
+      boolean inline,
+      @Nullable CallReport report) {
+    this(
+        deadline, priority, caller, trace, identity, flow, route, baggage, session, inline, report,
+        0);
+  }
 
   public CallOptions {
     if (identity != null) {

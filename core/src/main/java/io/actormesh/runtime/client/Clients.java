@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.codec.OperationCodec;
@@ -116,6 +117,15 @@ public final class Clients implements AutoCloseable {
       return ruled;
     }
     return options.priority() == null ? policy.operation(operation).priority() : options.priority();
+  }
+
+  /**
+   * Returns whether a service is keyed or a singleton. A service without endpoints counts as
+   * stateful, because its placement is unknown.
+   */
+  public boolean isStateful(String service) {
+    ServiceRoute route = environment.routing().routes().apply(service);
+    return route.keyed() || route.single() || route.endpoints().endpoints().isEmpty();
   }
 
   /** The latest of this node's calls that have failed, the last one first. */

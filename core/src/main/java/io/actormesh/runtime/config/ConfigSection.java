@@ -5,6 +5,9 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +28,7 @@ final class ConfigSection {
   private final Set<String> keys = new TreeSet<>();
   private final Set<String> open = new TreeSet<>();
   private final Set<String> refused = new TreeSet<>();
+  private final Map<String, ConfigValue> parsed = new TreeMap<>();
   private final Map<String, ConfigSection> children = new TreeMap<>();
 
   private ConfigSection(
@@ -90,6 +94,45 @@ final class ConfigSection {
 
   void declare(String key) {
     holder(key).keys.add(leaf(key));
+  }
+
+  /** Records the value that a reader has parsed from a key that the user wrote. */
+  void recordParsed(String key, Object value) {
+    ConfigValue written = raw(key);
+    if (written != null && !ValueOrigin.isReference(written)) {
+      Object plain = value instanceof Duration time ? UnitFormat.show(time) : value;
+      holder(key)
+          .parsed
+          .put(leaf(key), ConfigValueFactory.fromAnyRef(plain).withOrigin(written.origin()));
+    }
+  }
+
+  /** Returns the recorded values of this section and its children. */
+  ConfigObject parsedValues() {
+    ConfigObject values = ConfigValueFactory.fromMap(Map.of()).withOrigin(object.origin());
+    for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
+      ConfigValue value = parsedValue(entry.getKey(), entry.getValue());
+      if (value != null) {
+        values = values.withValue(entry.getKey(), value);
+      }
+    }
+    return values;
+  }
+
+  private @Nullable ConfigValue parsedValue(String name, ConfigValue written) {
+    ConfigSection child = children.get(name);
+    if (child != null) {
+      ConfigObject values = child.parsedValues();
+      return values.isEmpty() ? null : values;
+    }
+    if (written instanceof ConfigList list && children.containsKey(name + "[0]")) {
+      List<ConfigValue> elements = new ArrayList<>();
+      for (int i = 0; i < list.size(); i++) {
+        elements.add(element(name, i, list.get(i)).parsedValues().withFallback(list.get(i)));
+      }
+      return ConfigValueFactory.fromIterable(elements).withOrigin(written.origin());
+    }
+    return parsed.get(name);
   }
 
   void declareName(String name) {

@@ -20,6 +20,11 @@ final class HostNames {
     return lower.equals("localhost") || lower.equals("::1") || lower.matches("127(\\.\\d+){3}");
   }
 
+  /** Returns whether a host is a spelling of localhost. Other nodes may listen on 127.0.0.2. */
+  static boolean isLocalhost(String host) {
+    return host.equalsIgnoreCase("localhost") || host.equals("127.0.0.1") || host.equals("::1");
+  }
+
   /** Every interface: fine to bind, impossible to dial. */
   static boolean isWildcard(String host) {
     return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");

@@ -26,7 +26,8 @@ public record IngressSecurity(
           new Auth(
               false,
               new ApiKeys("X-API-Key", Map.of(), Optional.empty(), Duration.ofSeconds(5)),
-              Optional.empty()),
+              Optional.empty(),
+              new BrowserTokens(Optional.empty(), Optional.empty(), false)),
           new Access(true, List.of()),
           new Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO),
           List.of(),
@@ -47,14 +48,25 @@ public record IngressSecurity(
    * @param required whether a caller must, unless an access rule says otherwise
    * @param apiKeys keys that callers send as they are
    * @param jwt tokens signed by an issuer; empty = none are taken
+   * @param browser where browsers may put a token or key when they open a stream
    */
-  public record Auth(boolean required, ApiKeys apiKeys, Optional<Jwt> jwt) {
+  public record Auth(boolean required, ApiKeys apiKeys, Optional<Jwt> jwt, BrowserTokens browser) {
 
     /** Whether there is any way for callers to authenticate. */
     public boolean configured() {
       return apiKeys.configured() || jwt.isPresent();
     }
   }
+
+  /**
+   * The sources of credentials for {@code EventSource} and {@code WebSocket}.
+   *
+   * @param cookie the name of a cookie
+   * @param queryParameter the name of a query parameter
+   * @param subprotocol whether a WebSocket subprotocol {@code bearer.<token>} is read
+   */
+  public record BrowserTokens(
+      Optional<String> cookie, Optional<String> queryParameter, boolean subprotocol) {}
 
   /**
    * API keys.
@@ -104,6 +116,8 @@ public record IngressSecurity(
    * @param refresh how often the key set is fetched anew
    * @param cooldown between fetches because of keys that it does not hold
    * @param timeout of one fetch
+   * @param authorities a PEM file with the authorities to trust for {@code keys}; empty = Java's
+   * @param allowMissingAudience whether a token without an {@code aud} claim is accepted
    */
   public record Jwt(
       URI keys,
@@ -116,7 +130,9 @@ public record IngressSecurity(
       int maxToken,
       Duration refresh,
       Duration cooldown,
-      Duration timeout) {
+      Duration timeout,
+      Optional<Path> authorities,
+      boolean allowMissingAudience) {
 
     public Jwt {
       audiences = Set.copyOf(audiences);

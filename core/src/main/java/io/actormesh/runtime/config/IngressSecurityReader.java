@@ -21,6 +21,8 @@ final class IngressSecurityReader {
   private static final TextRule SHA_256 =
       TextRule.of("a SHA-256 in 64 hexadecimal digits", "[0-9a-fA-F]{64}");
   private static final TextRule ROLE = TextRule.of("a role", "[^\\p{Cntrl}\\s,]{1,128}");
+  private static final TextRule TOKEN_NAME =
+      TextRule.of("a name of letters, digits, '_', '-' and '.'", "[A-Za-z0-9_.-]{1,128}");
   private static final TextRule METHOD = TextRule.of("an HTTP method", "[A-Z]{1,16}");
   private static final TextRule CALLER =
       TextRule.of(
@@ -37,7 +39,8 @@ final class IngressSecurityReader {
       new TextRule(
           "an address or a network such as 10.0.0.0/8 or fd00::/8",
           text -> CidrRange.parse(text).isPresent());
-  private static final Set<String> ALGORITHMS = Set.of("RS256", "ES256");
+  private static final TextRule ALGORITHM =
+      TextRule.of("RS, PS or ES followed by 256, 384 or 512, such as RS256", "[RPE]S(256|384|512)");
 
   private final StrictConfig ingress;
   private final Map<String, String> environment;
@@ -84,7 +87,21 @@ final class IngressSecurityReader {
           "Set auth.api-keys or auth.jwt");
     }
     boolean must = required.equals("on") || (required.equals("auto") && prod && configured);
-    return new IngressSecurity.Auth(must, keys, jwt);
+    return new IngressSecurity.Auth(must, keys, jwt, browser(auth, configured));
+  }
+
+  private static IngressSecurity.BrowserTokens browser(StrictConfig auth, boolean configured) {
+    StrictConfig browser = auth.section("browser");
+    Optional<String> cookie = browser.optionalText("cookie", TOKEN_NAME);
+    Optional<String> parameter = browser.optionalText("query-parameter", TOKEN_NAME);
+    boolean subprotocol = browser.flag("subprotocol");
+    if (!configured && (cookie.isPresent() || parameter.isPresent() || subprotocol)) {
+      auth.refuse(
+          "browser",
+          "names sources of credentials, but no credentials can be verified",
+          "Set auth.api-keys or auth.jwt");
+    }
+    return new IngressSecurity.BrowserTokens(cookie, parameter, subprotocol);
   }
 
   private IngressSecurity.ApiKeys apiKeys(StrictConfig apiKeys) {
@@ -147,15 +164,16 @@ final class IngressSecurityReader {
             keys.orElse(URI.create("file:///none")),
             jwt.optionalText("issuer", TextRule.LINE).orElse(""),
             Set.copyOf(jwt.texts("audience", TextRule.LINE)),
-            Set.copyOf(
-                jwt.texts("algorithms", new TextRule("RS256 or ES256", ALGORITHMS::contains))),
+            Set.copyOf(jwt.texts("algorithms", ALGORITHM)),
             jwt.text("identity-claim", TextRule.LINE),
             jwt.text("roles-claim", TextRule.LINE),
             jwt.duration("clock-skew", Duration.ZERO, Duration.ofMinutes(10)),
             (int) jwt.bytes("max-token", 256, 1 << 20),
             jwt.duration("refresh", Duration.ofMillis(100), Duration.ofDays(1)),
             jwt.duration("cooldown", Duration.ofMillis(1), Duration.ofHours(1)),
-            jwt.duration("timeout", Duration.ofMillis(10), Duration.ofMinutes(1)));
+            jwt.duration("timeout", Duration.ofMillis(10), Duration.ofMinutes(1)),
+            jwt.optionalText("authority-file", TextRule.PATH).map(Path::of),
+            jwt.flag("allow-missing-audience"));
     if (keys.isEmpty()) {
       return Optional.empty();
     }
@@ -167,14 +185,18 @@ final class IngressSecurityReader {
     if (read.issuer().isEmpty()) {
       jwt.refuse("issuer", "is not set", "Set it to the iss of the tokens to be taken");
     }
-    if (read.audiences().isEmpty()) {
+    if (read.audiences().isEmpty() && !read.allowMissingAudience()) {
       jwt.refuse(
           "audience",
           "is not set, so tokens meant for others would be taken",
-          "Set it to the aud of the tokens meant for this mesh");
+          "Set it to the aud of the tokens meant for this mesh, or set allow-missing-audience if"
+              + " they have none");
+    }
+    if (read.authorities().isPresent() && !"https".equals(read.keys().getScheme())) {
+      jwt.refuse("authority-file", "is set, but jwks is not an https URL", "Remove it");
     }
     if (read.algorithms().isEmpty()) {
-      jwt.refuse("algorithms", "none is allowed", "Allow RS256, ES256 or both");
+      jwt.refuse("algorithms", "none is allowed", "List the algorithms that the issuer signs with");
     }
   }
 

@@ -55,7 +55,7 @@ public record NodeSettings(
   /** As above; adds what is wrong to the findings, and then the result must not be used. */
   public static NodeSettings load(
       Config config, Map<String, String> environment, Findings findings) {
-    return NodeSettingsReader.read(config, environment, findings);
+    return LoadedSettings.load(config, environment, findings).settings();
   }
 
   /**
@@ -78,6 +78,25 @@ public record NodeSettings(
   /** The node's name: as set, else its host and the cluster port that it is bound to. */
   public String name(int boundClusterPort) {
     return node.name().orElseGet(() -> new HostPort(node.host(), boundClusterPort).toString());
+  }
+
+  /** Returns the name of the node's data directories: its own name, or else its address. */
+  public String directoryName() {
+    return directoryName(node, cluster);
+  }
+
+  static String directoryName(Node node, Cluster cluster) {
+    return asFileName(node.name().orElseGet(() -> node.host() + "-" + cluster.port()));
+  }
+
+  /** Returns the name that the node's data directories have if it has no name of its own. */
+  public String addressDirectoryName() {
+    return asFileName(node.host() + "-" + cluster.port());
+  }
+
+  /** Replaces the characters that are not safe in a file name. */
+  public static String asFileName(String name) {
+    return name.replaceAll("[^A-Za-z0-9._-]", "_");
   }
 
   /**
@@ -252,7 +271,7 @@ public record NodeSettings(
    * @param security authentication, access rules and limits
    * @param api what it says about itself
    * @param tls empty = cleartext
-   * @param compression whether large answers are compressed for clients that accept it
+   * @param http how requests are interpreted and responses written
    */
   public record Ingress(
       OptionalInt port,
@@ -274,7 +293,7 @@ public record NodeSettings(
       IngressSecurity security,
       IngressApi api,
       Optional<IngressTls> tls,
-      boolean compression) {
+      HttpOptions http) {
 
     private static final Duration MARGIN = Duration.ofSeconds(5);
 

@@ -32,7 +32,7 @@ final class NodeSettingsReader {
   }
 
   /** Reads the settings, and what else stands under {@code actormesh} but the policies. */
-  static NodeSettings read(Config config, Map<String, String> environment, Findings findings) {
+  static LoadedSettings read(Config config, Map<String, String> environment, Findings findings) {
     Config resolved = ClusterProfile.resolved(config);
     Config whole =
         ConsulTags.under(
@@ -41,7 +41,17 @@ final class NodeSettingsReader {
     NodeSettings settings = new NodeSettingsReader(root, environment).settings();
     SettingsRules.check(settings, root);
     root.refuseUnknown();
-    return settings;
+    return new LoadedSettings(settings, parsed(root, config, environment));
+  }
+
+  private static Config parsed(StrictConfig root, Config config, Map<String, String> environment) {
+    Config parsed = root.parsedValues().atKey("actormesh");
+    // Variables hold secrets, which must not reach the actor system's configuration.
+    for (String variable : environment.keySet()) {
+      String key = Environment.KEYS.get(variable);
+      parsed = key == null ? parsed : parsed.withoutPath(key);
+    }
+    return parsed.withFallback(config);
   }
 
   private NodeSettings settings() {
@@ -107,11 +117,7 @@ final class NodeSettingsReader {
     return profile == NodeSettings.Profile.PROD && lasting
         ? Optional.of(
             Path.of(
-                "actormesh-policies",
-                cluster.name(),
-                node.name()
-                    .orElseGet(() -> node.host() + "-" + cluster.port())
-                    .replaceAll("[^A-Za-z0-9._-]", "_")))
+                "actormesh-policies", cluster.name(), NodeSettings.directoryName(node, cluster)))
         : Optional.empty();
   }
 
@@ -185,7 +191,7 @@ final class NodeSettingsReader {
 
   /** Loopback has several names, and a node recognises itself only by the one that it has. */
   private static boolean isSelf(HostPort seed, String host, int port) {
-    return seed.port() == port && HostNames.isLoopback(seed.host()) && HostNames.isLoopback(host);
+    return seed.port() == port && HostNames.isLocalhost(seed.host()) && HostNames.isLocalhost(host);
   }
 
   private static NodeSettings.Link link(StrictConfig link) {
@@ -244,7 +250,7 @@ final class NodeSettingsReader {
         IngressSecurityReader.read(ingress, environment, profile == NodeSettings.Profile.PROD),
         ingressApi(ingress.section("openapi"), ingress.section("docs")),
         certificates.ingress(),
-        ingress.flag("compression"));
+        HttpOptions.read(ingress, profile == NodeSettings.Profile.PROD));
   }
 
   private static NodeSettings.IngressApi ingressApi(StrictConfig openapi, StrictConfig docs) {

@@ -29,7 +29,10 @@ final class StateKeys {
         state.optionalText("user", TextRule.LINE).orElse(url.user()),
         state.optionalText("password", SECRET).orElse(url.password()),
         passwordFile(state),
-        Path.of(state.text("directory", TextRule.PATH), cluster.name(), node(node, cluster)),
+        Path.of(
+            state.text("directory", TextRule.PATH),
+            cluster.name(),
+            NodeSettings.directoryName(node, cluster)),
         state.integer("connections", 1, MOST_CONNECTIONS),
         state.choice(
             "create-tables",
@@ -61,12 +64,5 @@ final class StateKeys {
           "Name a file that contains the password");
     }
     return file;
-  }
-
-  /** A name that the node has again after a restart. */
-  private static String node(NodeSettings.Node node, NodeSettings.Cluster cluster) {
-    return node.name()
-        .orElseGet(() -> node.host() + "-" + cluster.port())
-        .replaceAll("[^A-Za-z0-9._-]", "_");
   }
 }

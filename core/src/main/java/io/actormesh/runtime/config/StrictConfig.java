@@ -162,7 +162,7 @@ public final class StrictConfig {
   /** One of a few words. */
   public <T> T choice(String key, Map<String, T> choices) {
     T placeholder = choices.values().iterator().next();
-    return read(key, value -> ValueReading.choice(value, choices), placeholder);
+    return read(key, value -> ValueReading.choice(value, choices), placeholder, true);
   }
 
   /** One of an enum's constants, written {@code event-loop} for {@code EVENT_LOOP}. */
@@ -181,7 +181,11 @@ public final class StrictConfig {
 
   /** As above, or nothing if the text is empty or {@code null}. */
   public Optional<String> optionalText(String key, TextRule rule) {
-    return blank(key) ? Optional.empty() : Optional.of(text(key, rule));
+    if (blank(key)) {
+      section.recordParsed(key, "");
+      return Optional.empty();
+    }
+    return Optional.of(text(key, rule));
   }
 
   /** A list of texts that the rule accepts; or a single text, in which commas separate. */
@@ -200,6 +204,7 @@ public final class StrictConfig {
         refuse(key, reading.problem(), reading.fix());
       }
     }
+    section.recordParsed(key, texts);
     return List.copyOf(texts);
   }
 
@@ -266,7 +271,17 @@ public final class StrictConfig {
     UnknownKeys.refuse(section);
   }
 
+  /** Returns the values that the user wrote, as this reader has parsed them. */
+  Config parsedValues() {
+    return section.parsedValues().toConfig();
+  }
+
   private <T> T read(String key, Function<ConfigValue, ValueReading<T>> reader, T placeholder) {
+    return read(key, reader, placeholder, false);
+  }
+
+  private <T> T read(
+      String key, Function<ConfigValue, ValueReading<T>> reader, T placeholder, boolean isChoice) {
     section.declare(key);
     ConfigValue value = section.value(key);
     if (value == null) {
@@ -278,6 +293,8 @@ public final class StrictConfig {
       refuse(key, reading.problem(), reading.fix());
       return placeholder;
     }
-    return reading.orElse(placeholder);
+    T parsed = reading.orElse(placeholder);
+    section.recordParsed(key, isChoice ? UnitFormat.text(value) : parsed);
+    return parsed;
   }
 }

@@ -61,6 +61,10 @@ record ValueReading<T>(@Nullable T valueOrNull, String problem, String fix) {
 
   static <T> ValueReading<T> choice(ConfigValue value, Map<String, T> choices) {
     T chosen = choices.get(UnitFormat.text(value));
+    if (chosen == null) {
+      // A choice such as auto, on or off accepts every spelling of a flag.
+      chosen = UnitFormat.flag(value).map(on -> choices.get(on ? "on" : "off")).orElse(null);
+    }
     if (chosen != null) {
       return of(chosen);
     }

@@ -12,6 +12,9 @@ import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget;
+import io.actormesh.runtime.memory.MemoryUsage;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.telemetry.PersistenceStats;
@@ -122,8 +125,14 @@ public final class Host implements InboundHandler, AutoCloseable {
             this::changed,
             new OverloadPropagation(),
             access,
-            tracing);
+            tracing,
+            new MemoryBudget("hosted-calls", ResourceLimits.ofJvm().hostedCalls()));
     this.spawner = new ServiceSpawner(environment, keyExecutor);
+  }
+
+  /** Returns the use of the memory budget for the messages of queued and running calls. */
+  public MemoryUsage memory() {
+    return environment.memory().usage();
   }
 
   /** What the operations served here meet further on: for calls made by them. */

@@ -4,6 +4,7 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.tracing.Tracing;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,4 +26,5 @@ record HostEnvironment(
     Consumer<InstanceChange> changes,
     OverloadPropagation trail,
     AccessGate access,
-    @Nullable Tracing tracing) {}
+    @Nullable Tracing tracing,
+    MemoryBudget memory) {}

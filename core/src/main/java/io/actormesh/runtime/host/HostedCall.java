@@ -289,6 +289,7 @@ final class HostedCall<C> extends QueuedWork implements Runnable {
     if (body instanceof ByteBuf payload) {
       payload.release();
     }
+    body = null;
     instance.leftUnrun(this, reason);
     return true;
   }

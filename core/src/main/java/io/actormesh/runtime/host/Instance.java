@@ -328,6 +328,7 @@ final class Instance<C> {
   /** A call left the queue without having been run. */
   void leftUnrun(HostedCall<C> call, RefusalReason reason) {
     admission.leftUnrun();
+    admission.releaseMemory(call);
     load.queue().remove(call.payloadBytes());
     live.remove(call);
     boolean expired = call.state() == CallState.EXPIRED;
@@ -339,6 +340,7 @@ final class Instance<C> {
 
   /** A started call has ended: its permit is free for the next. */
   void settled(HostedCall<C> call, Outcome outcome) {
+    admission.releaseMemory(call);
     live.remove(call);
     long now = nowNanos();
     queue.ended(call, outcome, now);

@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.HostObserver.InstanceObserver;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget.Ceiling;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.Decision.Refused;
@@ -21,6 +22,11 @@ final class InstanceAdmission<C> {
 
   /** However short the queue: so many calls that ended unrun may stand in it. */
   private static final int MIN_UNRUN_KEPT = 64;
+
+  /** Messages up to this size are bounded by the number of queued calls alone. */
+  private static final int UNCOUNTED_BYTES = 1024;
+
+  private static final int SMALL_MESSAGE_BYTES = 32 * 1024;
 
   private final ServiceContext service;
   private final InstanceLoad load;
@@ -60,6 +66,10 @@ final class InstanceAdmission<C> {
       queue.enterAnyway(call, nowNanos);
     }
     Refusal full = enterQueue(inbound, throttle);
+    if (full == null && !tryReserveMemory(inbound)) {
+      load.queue().remove(inbound.payloadBytes());
+      full = RefusalMessages.outOfMemory(service.host().memory(), load.retryAfterMillis());
+    }
     if (full != null) {
       queue.full(call);
       queue.ended(call, Outcome.UNUSED, nowNanos);
@@ -81,6 +91,20 @@ final class InstanceAdmission<C> {
       case NO_CALLS -> full(RefusalReason.QUEUE_FULL, bound);
       case NO_BYTES -> full(RefusalReason.BYTES_FULL, throttle.queueBytes());
     };
+  }
+
+  private boolean tryReserveMemory(InboundCall call) {
+    int bytes = call.messageBytes();
+    Ceiling ceiling = bytes > SMALL_MESSAGE_BYTES ? Ceiling.LARGE : Ceiling.FULL;
+    return bytes <= UNCOUNTED_BYTES || service.host().memory().tryReserve(bytes, 0, ceiling);
+  }
+
+  /** Returns the memory of an admitted call that has ended to the node's budget. */
+  void releaseMemory(HostedCall<C> call) {
+    int bytes = call.inbound().messageBytes();
+    if (bytes > UNCOUNTED_BYTES) {
+      service.host().memory().release(bytes);
+    }
   }
 
   private Refusal full(RefusalReason reason, long bound) {

@@ -6,6 +6,7 @@ import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 import org.apache.pekko.actor.ActorInitializationException;
@@ -60,6 +61,16 @@ final class RefusalMessages {
             retryAfterMillis,
             false)
         .by(calls ? QUEUE : QUEUE_BYTES, bound);
+  }
+
+  static Refusal outOfMemory(MemoryBudget budget, long retryAfterMillis) {
+    return new Refusal(
+            RefusalReason.BYTES_FULL,
+            "the messages of queued and running calls have exhausted the node's memory budget "
+                + budget.name(),
+            retryAfterMillis,
+            false)
+        .by("memory." + budget.name(), budget.limit());
   }
 
   static Refusal overloaded(Refused refused, long leastMillis) {

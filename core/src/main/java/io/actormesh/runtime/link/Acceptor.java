@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Accepts link connections. Thread-safe. */
 final class Acceptor {
 
+  /** Any process can open a connection, so those without a completed handshake are limited. */
+  private static final int MAX_HANDSHAKES = 128;
+
+  private final Set<Channel> handshaking = ConcurrentHashMap.newKeySet();
   private final LinkContext context;
   private final MembershipGate gate;
   private final InboundHandler handler;
@@ -81,6 +85,10 @@ final class Acceptor {
     return draining
         ? HandshakeResponder.refused(CloseReason.DRAINING, "this node is leaving")
         : HandshakeResponder.of(hello, context.settings(), gate);
+  }
+
+  void handshakeEnded(Channel channel) {
+    handshaking.remove(channel);
   }
 
   void add(ServerConnection connection) {
@@ -149,6 +157,12 @@ final class Acceptor {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
+        if (handshaking.size() >= MAX_HANDSHAKES) {
+          var unused = channel.close();
+          return;
+        }
+        handshaking.add(channel);
+        channel.closeFuture().addListener(closed -> handshakeEnded(channel));
         context.environment().loops().add(channel);
         LinkTls tls = context.settings().tls();
         if (tls != null) {

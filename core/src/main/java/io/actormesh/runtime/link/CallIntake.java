@@ -129,12 +129,12 @@ final class CallIntake {
               "the message has " + total + " bytes (at most: " + limits.maxPayloadBytes() + ")")
           .by("max-payload", limits.maxPayloadBytes());
     }
-    if (unsentBytes > limits.unsentReplyBytes()) {
+    if (unsentBytes > context.unsentReplyBytes()) {
       return Refusal.of(
               RefusalReason.BYTES_FULL, unsentBytes + " bytes of replies to this caller are unread")
-          .by("link.max-unsent-replies", limits.unsentReplyBytes());
+          .by("link.max-unsent-replies", context.unsentReplyBytes());
     }
-    if (more && !budget.tryReserve(total)) {
+    if (more && !budget.fitsConnection(total)) {
       return Refusal.of(
               RefusalReason.BYTES_FULL,
               "the link has "
@@ -144,6 +144,8 @@ final class CallIntake {
                   + " are taken")
           .by("link.max-reassembly", budget.limit());
     }
-    return null;
+    return more && !budget.tryReserve(total)
+        ? context.budgetExhausted(RefusalReason.BYTES_FULL, total)
+        : null;
   }
 }

@@ -10,6 +10,11 @@ interface Connection extends FrameSink {
   /** The socket is connected. */
   void onActive(Channel channel);
 
+  /** Returns whether the peer is not yet known to be a member, and may send only a small frame. */
+  default boolean isHandshaking() {
+    return false;
+  }
+
   /** What had arrived has been handed on. */
   void onReadEnd();
 

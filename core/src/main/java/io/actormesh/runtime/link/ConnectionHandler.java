@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.runtime.link.frame.CloseReason;
 import io.actormesh.runtime.link.frame.FrameReader;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.netty.buffer.ByteBuf;
@@ -13,6 +14,8 @@ import org.slf4j.LoggerFactory;
 final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandler.class);
+
+  private static final int MAX_HELLO_BYTES = 16 * 1024;
 
   private final Connection connection;
   private final LinkObserver observer;
@@ -43,6 +46,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     bytes += arrived.readableBytes();
     try {
       reader.feed(arrived, connection);
+      if (connection.isHandshaking() && reader.keptBytes() > MAX_HELLO_BYTES) {
+        throw new LinkProtocolException(
+            CloseReason.PROTOCOL_ERROR, "the first frame exceeds " + MAX_HELLO_BYTES + " bytes");
+      }
     } catch (LinkProtocolException violation) {
       broken = true;
       connection.onViolation(violation.reason(), violation.detail());

@@ -106,6 +106,11 @@ public abstract class InboundCall {
     return 0;
   }
 
+  /** Returns the memory that the call's message occupies, encoded or not; 0 if it is unknown. */
+  public int messageBytes() {
+    return payloadBytes();
+  }
+
   /** What travels with it; empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

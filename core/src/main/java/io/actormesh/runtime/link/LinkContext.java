@@ -2,6 +2,8 @@ package io.actormesh.runtime.link;
 
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.memory.BufferBudget;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -15,7 +17,12 @@ public final class LinkContext {
   private final LinkEnvironment environment;
   private final IdentityHashMap<EventLoop, LoopResources> tools = new IdentityHashMap<>();
 
+  private final BufferBudget buffers;
+
   LinkContext(LinkSettings settings, LinkEnvironment environment) {
+    this.buffers =
+        new BufferBudget(
+            "link-buffers", ResourceLimits.ofJvm().linkBuffers(), environment.ticker());
     this.settings = settings;
     this.environment = environment;
     for (EventLoop loop : environment.loops().all()) {
@@ -35,6 +42,28 @@ public final class LinkContext {
 
   public LinkLimits limits() {
     return settings.limits();
+  }
+
+  /** Returns the budget that all connections share for replies, reassembly and streams. */
+  public BufferBudget buffers() {
+    return buffers;
+  }
+
+  /** Returns the limit for one connection's unsent replies, lowered to fit the shared budget. */
+  long unsentReplyBytes() {
+    return Math.min(limits().unsentReplyBytes(), buffers.limit() / 2);
+  }
+
+  /** Returns the refusal of a payload that does not fit into the shared budget. */
+  Refusal budgetExhausted(RefusalReason reason, int payloadBytes) {
+    return Refusal.of(
+            reason,
+            "a payload of "
+                + payloadBytes
+                + " bytes does not fit into the node's memory budget "
+                + buffers.name()
+                + "; raise -XX:MaxDirectMemorySize")
+        .by("memory." + buffers.name(), buffers.limit());
   }
 
   LinkTimes times() {

@@ -15,7 +15,7 @@ final class LocalCall extends InboundCall {
   private static final AtomicIntegerFieldUpdater<LocalCall> ENDED =
       AtomicIntegerFieldUpdater.newUpdater(LocalCall.class, "ended");
 
-  private final OutboundCall call;
+  private OutboundCall call;
   private final long arrivedNanos;
   private final RecallListener recall = new RecallListener();
   private volatile int ended;
@@ -61,6 +61,11 @@ final class LocalCall extends InboundCall {
   @Override
   public int payloadBytes() {
     return 0;
+  }
+
+  @Override
+  public int messageBytes() {
+    return call.messageBytes();
   }
 
   @Override
@@ -150,6 +155,9 @@ final class LocalCall extends InboundCall {
       return false;
     }
     CallCompletion.refused(call, refusal, load);
+    if (call.messageBytes() > 0) {
+      call = new RefusedCall(call);
+    }
     return true;
   }
 

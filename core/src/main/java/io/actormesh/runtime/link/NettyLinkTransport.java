@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.runtime.memory.MemoryUsage;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -123,5 +124,10 @@ public final class NettyLinkTransport implements LinkTransport {
       link.dial();
     }
     return link;
+  }
+
+  /** Returns the use of the memory budget that all links share. */
+  public MemoryUsage memory() {
+    return context.buffers().usage();
   }
 }

@@ -59,6 +59,11 @@ public abstract class OutboundCall extends OutboundSlot {
     return 0;
   }
 
+  /** Returns the estimated heap size of the local message, or 0 if it is unknown. */
+  public int messageBytes() {
+    return 0;
+  }
+
   /** What travels with it; empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

@@ -17,7 +17,8 @@ final class ReplyReassembly {
 
   ReplyReassembly(LinkContext context) {
     this.context = context;
-    this.budget = new ReassemblyBudget(context.limits().reassemblyBytes());
+    this.budget =
+        new ReassemblyBudget(context.limits().reassemblyBytes(), context.buffers().openPinned());
   }
 
   /**
@@ -67,6 +68,9 @@ final class ReplyReassembly {
   }
 
   private Refusal tooLarge(int total) {
+    if (total <= context.limits().maxPayloadBytes() && budget.fitsConnection(total)) {
+      return context.budgetExhausted(RefusalReason.REPLY_TOO_LARGE, total);
+    }
     return Refusal.of(
             RefusalReason.REPLY_TOO_LARGE,
             "the reply has "

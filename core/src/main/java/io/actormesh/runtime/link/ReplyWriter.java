@@ -114,6 +114,7 @@ final class ReplyWriter {
     boolean moreChunks = !closed && chunks.write(outbox, writer, id -> {});
     boolean moreElements = !closed && streams.write();
     outbox.flush();
+    connection.countUnsent();
     if (moreChunks || moreElements) {
       LoopResources.goOnLater(loop, this::write);
     }

@@ -13,6 +13,8 @@ import io.actormesh.runtime.link.frame.ReassemblyBudget;
 import io.actormesh.runtime.link.frame.Welcome;
 import io.actormesh.runtime.link.stream.StreamReader;
 import io.actormesh.runtime.link.stream.StreamTable;
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -36,6 +38,8 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
   private final FrameWriter writer;
   private final ReplyWriter replies;
   private final ReassemblyBudget budget;
+  private final BufferAccount account;
+  private final BufferClaim unsent;
   private final CallIntake intake;
   private final GrantedCredits grants;
   private final OpenCalls open;
@@ -64,7 +68,9 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
     this.channel = channel;
     outbox = new FrameOutbox(channel, context.observer());
     writer = new FrameWriter(context.settings().oldestVersion());
-    budget = new ReassemblyBudget(limits.reassemblyBytes());
+    budget = new ReassemblyBudget(limits.reassemblyBytes(), context.buffers().openPinned());
+    account = context.buffers().open(this::evictLater);
+    unsent = account.newClaim();
     intake = new CallIntake(context, budget);
     grants = new GrantedCredits(limits.creditCalls(), limits.creditBytes());
     open = new OpenCalls(limits.creditCalls());
@@ -133,9 +139,25 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
     return id > 0 && id <= lastSeen && (call == null || (call.streamed && !written));
   }
 
+  /** Reports the unsent bytes to the node's budget. Runs on the loop. */
+  void countUnsent() {
+    unsent.resize(unsentBytes());
+  }
+
+  private void evictLater() {
+    channel.eventLoop().execute(() -> close(CloseReason.SLOW_READER, unreadBeyondBudget()));
+  }
+
+  private String unreadBeyondBudget() {
+    return unsentBytes()
+        + " bytes of replies are unread, and the node's memory budget "
+        + context.buffers().name()
+        + " is exhausted";
+  }
+
   /** What has been written is on its way; on the loop. */
   void afterWrites() {
-    if (!gone && unsentBytes() > 2 * context.limits().unsentReplyBytes()) {
+    if (!gone && unsentBytes() > 2 * context.unsentReplyBytes()) {
       close(CloseReason.SLOW_READER, unsentBytes() + " bytes of replies are unread");
     }
     checkIdle();
@@ -265,6 +287,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
         new CallingNode(
             hello.name(), hello.address(), hello.incarnation(), context.identity(channel));
     welcomed = true;
+    acceptor.handshakeEnded(channel);
     writer.version(reception.version());
     writer.welcome(
         outbox.room(),
@@ -377,6 +400,11 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
   }
 
   @Override
+  public boolean isHandshaking() {
+    return !welcomed;
+  }
+
+  @Override
   public void onReadEnd() {
     heard = true;
     intake.batchEnded();
@@ -409,6 +437,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
     streams.close(lostStreams(cause));
     replies.close();
     outbox.close();
+    account.close();
     acceptor.remove(this);
     checkIdle();
     context.observer().onCallerDisconnected(caller, why == null ? cause : why);
@@ -431,7 +460,9 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
   public void look(long nowNanos, long lostNanos) {
     LinkTimes times = context.times();
     checkIdle();
-    if (heard) {
+    countUnsent();
+    // Before the handshake, a trickle of bytes must not extend the connect timeout.
+    if (heard && welcomed) {
       heard = false;
       heardNanos = nowNanos;
       lostWhenHeard = lostNanos;
@@ -464,7 +495,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Watched, S
 
   /** Closes on a caller that keeps sending signs of life but has stopped reading. */
   private void checkClogged(long nowNanos) {
-    if (unsentBytes() <= context.limits().unsentReplyBytes()) {
+    if (unsentBytes() <= context.unsentReplyBytes()) {
       clogged = 0;
     } else if (clogged == 0) {
       clogged = nowNanos | 1;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.telemetry;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.telemetry.prometheus.JvmMetrics;
 import io.actormesh.runtime.telemetry.prometheus.MeshCollector;
 import io.actormesh.runtime.telemetry.prometheus.MetricsExposition;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,6 +66,7 @@ public final class CallMetrics implements AutoCloseable {
   private volatile Supplier<List<ExternalFigures>> externals = List::of;
   private volatile Supplier<List<ServedFigures>> served = List::of;
   private volatile Supplier<List<HardLimitUsage>> ingressBounds = List::of;
+  private final List<Supplier<MemoryUsage>> memoryBudgets = new CopyOnWriteArrayList<>();
   private volatile Supplier<List<InstanceFacts>> facts = List::of;
   private volatile Supplier<List<MirrorFigures>> mirrors = List::of;
   private volatile Supplier<List<QuotaFigures>> quotas = List::of;
@@ -470,5 +473,15 @@ public final class CallMetrics implements AutoCloseable {
 
   private static <T> T orElse(@Nullable T found, T other) {
     return found == null ? requireNonNull(other) : found;
+  }
+
+  /** Registers a memory budget of the node. */
+  public void addMemoryBudget(Supplier<MemoryUsage> source) {
+    memoryBudgets.add(source);
+  }
+
+  /** Returns the current use of each memory budget. */
+  public List<MemoryUsage> memoryBudgets() {
+    return memoryBudgets.stream().map(Supplier::get).toList();
   }
 }

@@ -43,7 +43,8 @@ public final class IngressTls {
 
   private IngressTls(TlsSettings settings, boolean http2, ReloadingCredentials credentials) {
     this.settings = settings;
-    this.applicationProtocols = http2 ? new String[] {"h2", "http/1.1"} : new String[] {"http/1.1"};
+    this.applicationProtocols =
+        http2 ? new String[] {"h2", "http/1.1", "http/1.0"} : new String[] {"http/1.1", "http/1.0"};
     this.credentials = credentials;
     this.context = credentials.derived(Credentials::context);
   }

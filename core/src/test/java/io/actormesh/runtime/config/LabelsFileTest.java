@@ -80,7 +80,8 @@ class LabelsFileTest {
 
   private static NodeSettings read(Path file, String text, Map<String, String> environment) {
     Findings findings = new Findings();
-    NodeSettings settings = NodeSettingsReader.read(config(file, text), environment, findings);
+    NodeSettings settings =
+        NodeSettingsReader.read(config(file, text), environment, findings).settings();
     assertThat(findings.list()).filteredOn(f -> f.severity() == Finding.Severity.ERROR).isEmpty();
     return settings;
   }

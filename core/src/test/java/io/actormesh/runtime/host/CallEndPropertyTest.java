@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -73,7 +74,8 @@ class CallEndPropertyTest {
               change -> {},
               new OverloadPropagation(),
               AccessGate.OPEN,
-              null);
+              null,
+              new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2));
       context =
           new ServiceContext(
               "probe",

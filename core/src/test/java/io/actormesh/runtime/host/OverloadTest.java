@@ -6,6 +6,7 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ class OverloadTest {
             change -> {},
             new OverloadPropagation(),
             AccessGate.OPEN,
-            null);
+            null,
+            new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2));
     instance =
         new Instance<>(
             0,

@@ -16,8 +16,12 @@ import io.actormesh.runtime.link.frame.FrameWriter;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -35,6 +39,50 @@ class NettyLinkFaultTest {
   void close() {
     client.close();
     server.close();
+  }
+
+  @Test
+  void aFirstFrameThatIsTooLargeForAHelloEndsTheConnection() throws IOException {
+    try (RawPeer stranger = RawPeer.dial(server.transport().boundPort())) {
+      stranger.send(
+          (writer, out) -> {
+            int start = writer.begin(out, FrameType.HELLO, 0);
+            writer.end(out.writeZero(60_000), start);
+            out.writerIndex(20_000);
+          });
+
+      assertThat(stranger.expectClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+    }
+  }
+
+  @Test
+  void connectionsThatNeverSayHelloAreLimited() throws IOException {
+    LinkTimes patient = NettyNode.QUICK.withConnectTimeout(Duration.ofMinutes(1));
+    List<SocketChannel> silent = new ArrayList<>();
+    try (NettyNode node =
+        new NettyNode("patient", 13, s -> s.withTimes(patient), MembershipGate.open())) {
+      var address =
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), node.transport().boundPort());
+      for (int i = 0; i < 200; i++) {
+        silent.add(SocketChannel.open(address));
+        silent.get(i).configureBlocking(false);
+      }
+
+      // Each of the node's two event loops may admit one more at the same moment.
+      await().until(() -> countOpen(silent) <= 128 + 2);
+    } finally {
+      for (SocketChannel channel : silent) {
+        channel.close();
+      }
+    }
+  }
+
+  private static int countOpen(List<SocketChannel> channels) throws IOException {
+    int open = 0;
+    for (SocketChannel channel : channels) {
+      open += channel.read(ByteBuffer.allocate(1)) < 0 ? 0 : 1;
+    }
+    return open;
   }
 
   @Test

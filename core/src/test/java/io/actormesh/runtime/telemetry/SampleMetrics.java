@@ -2,6 +2,7 @@ package io.actormesh.runtime.telemetry;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.test.ManualTicker;
 import java.time.Instant;
 import java.util.List;
@@ -66,6 +67,7 @@ final class SampleMetrics {
     metrics.checks(() -> List.of(new CheckFigures("stock", "database", true)));
     metrics.callers(() -> List.of(new CallerFigures("stock", 2, 5, 1, List.of(LIMIT))));
     metrics.externals(() -> List.of(new ExternalFigures("billing", List.of(LIMIT))));
+    metrics.addMemoryBudget(() -> new MemoryUsage("request-bodies", 1 << 20, 4096, 8192, 3));
     metrics.ingressBounds(() -> List.of(new HardLimitUsage("ingress.max-in-flight", 1024, 7)));
     metrics.served(() -> List.of(new ServedFigures("stock", List.of(LIMIT))));
     metrics.link("n2").state(State.UP);

@@ -17,6 +17,7 @@ import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects a request body within limits of size and time. Once the body is refused the rest of it
@@ -27,12 +28,18 @@ final class BodyCollector
     extends AbstractGraphStageWithMaterializedValue<
         SinkShape<ByteString>, CompletionStage<byte[]>> {
 
+  /** The objects around each part, which dominate if a client sends single bytes. */
+  private static final int BYTES_PER_PART = 64;
+
   private final Inlet<ByteString> in = Inlet.create("BodyCollector.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
   private final int limit;
   private final Duration timeout;
 
-  BodyCollector(int limit, Duration timeout) {
+  private final BodyReservation reservation;
+
+  BodyCollector(int limit, Duration timeout, BodyReservation reservation) {
+    this.reservation = reservation;
     this.limit = limit;
     this.timeout = timeout;
   }
@@ -56,7 +63,9 @@ final class BodyCollector
     private boolean timedOut;
 
     /** The refusal waits for the end: HTTP/1.1 connections are closed after an early answer. */
-    private boolean tooLarge;
+    private @Nullable ProblemDetails rejection;
+
+    private long occupied;
 
     Collecting() {
       super(shape);
@@ -71,7 +80,7 @@ final class BodyCollector
 
             @Override
             public void onUpstreamFinish() {
-              if (tooLarge) {
+              if (rejection != null) {
                 refuse(gone());
               } else {
                 body.complete(collected.result().toArrayUnsafe());
@@ -114,19 +123,27 @@ final class BodyCollector
     }
 
     private void take(ByteString bytes) {
-      if (tooLarge || body.isDone()) {
+      if (rejection != null || body.isDone()) {
         return;
       }
+      occupied += bytes.size() + BYTES_PER_PART;
       if (collected.length() + bytes.size() > limit) {
-        tooLarge = true;
-        collected = ByteString.createBuilder();
+        rejectAtEnd(RequestBody.tooLarge(limit));
+      } else if (!reservation.tryResize(occupied)) {
+        rejectAtEnd(reservation.exhausted());
       } else {
         collected.append(bytes);
       }
     }
 
+    private void rejectAtEnd(ProblemDetails problem) {
+      rejection = problem;
+      collected = ByteString.createBuilder();
+      var unused = reservation.tryResize(0);
+    }
+
     private void refuse(ProblemDetails other) {
-      ProblemDetails problem = tooLarge ? RequestBody.tooLarge(limit) : other;
+      ProblemDetails problem = rejection == null ? other : rejection;
       if (body.completeExceptionally(new InvalidRequestException(problem))) {
         collected = ByteString.createBuilder();
       }

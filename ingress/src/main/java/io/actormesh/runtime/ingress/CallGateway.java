@@ -33,6 +33,11 @@ public interface CallGateway {
   <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options);
 
+  /** Returns whether a service is keyed or a singleton. */
+  default boolean isStateful(String service) {
+    return false;
+  }
+
   /** The class of a call that is not made yet, as far as that can be told without its message. */
   default Priority priority(String service, String operation, CallOptions options) {
     return options.priority() == null ? Priority.NORMAL : options.priority();

@@ -21,6 +21,11 @@ record ClientGateway(Clients clients) implements CallGateway {
   }
 
   @Override
+  public boolean isStateful(String service) {
+    return clients.isStateful(service);
+  }
+
+  @Override
   public Priority priority(String service, String operation, CallOptions options) {
     return clients.priority(service, operation, options);
   }

@@ -102,8 +102,7 @@ public final class Cors {
       return;
     }
     String host = header(request, "host");
-    String forwarded = proxies.connects(request) ? header(request, "x-forwarded-host") : null;
-    if (!isOwn(origin, host) && !isOwn(origin, forwarded)) {
+    if (!isOwn(origin, request, proxies)) {
       throw new InvalidRequestException(
           ProblemDetails.of(
               FailureCode.FORBIDDEN,
@@ -115,6 +114,26 @@ public final class Cors {
                   + " X-Forwarded-Host and be one of ingress.trusted-proxies; if the page is of another"
                   + " site, add its origin to ingress.cors.origins."));
     }
+  }
+
+  /**
+   * Returns whether the page that caused a request may act with the user's cookies. Browsers omit
+   * {@code Origin} from same-origin GET requests, but also from those of images and links.
+   */
+  boolean mayUseCookies(HttpRequest request, ClientAddresses proxies) {
+    String origin = header(request, "origin");
+    if (origin == null) {
+      String site = header(request, "sec-fetch-site");
+      return site == null
+          ? "text/event-stream".equals(header(request, "accept"))
+          : site.equals("same-origin") || site.equals("none");
+    }
+    return isOwn(origin, request, proxies) || (settings.credentials() && allows(origin));
+  }
+
+  private static boolean isOwn(String origin, HttpRequest request, ClientAddresses proxies) {
+    String forwarded = proxies.connects(request) ? header(request, "x-forwarded-host") : null;
+    return isOwn(origin, header(request, "host")) || isOwn(origin, forwarded);
   }
 
   boolean allows(String origin) {

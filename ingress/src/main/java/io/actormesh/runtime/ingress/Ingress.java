@@ -7,11 +7,12 @@ import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
-import io.actormesh.runtime.ingress.connection.FileDescriptors;
+import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
 import io.actormesh.runtime.ingress.http.DateHeader;
 import io.actormesh.runtime.ingress.http.FrameLimits;
 import io.actormesh.runtime.ingress.http.HttpServer;
 import io.actormesh.runtime.ingress.http.HttpServerContext;
+import io.actormesh.runtime.ingress.http.ProxyHeaderRejection;
 import io.actormesh.runtime.ingress.http.WebSocketLimits;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import io.actormesh.runtime.ingress.stream.OpenStreams;
@@ -19,6 +20,10 @@ import io.actormesh.runtime.ingress.stream.StreamRequestHandler;
 import io.actormesh.runtime.ingress.stream.StreamResponses;
 import io.actormesh.runtime.ingress.stream.StreamShutdown;
 import io.actormesh.runtime.ingress.stream.WebSocketHandler;
+import io.actormesh.runtime.memory.BufferBudget;
+import io.actormesh.runtime.memory.MemoryBudget;
+import io.actormesh.runtime.memory.MemoryUsage;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import io.actormesh.runtime.tls.IngressTls;
 import io.actormesh.throttle.ConcurrencyLimiter;
@@ -56,6 +61,9 @@ public final class Ingress {
   private final IngressAuthorization post;
   private final StreamShutdown streams;
   private final Optional<IngressTls> tls;
+  private final Budgets budgets;
+
+  private record Budgets(MemoryBudget bodies, BufferBudget buffers) {}
 
   private Ingress(
       ActorSystem<?> system,
@@ -65,7 +73,9 @@ public final class Ingress {
       ClientConnections clients,
       IngressAuthorization post,
       StreamShutdown streams,
-      Optional<IngressTls> tls) {
+      Optional<IngressTls> tls,
+      Budgets budgets) {
+    this.budgets = budgets;
     this.system = system;
     this.settings = settings;
     this.server = server;
@@ -102,14 +112,26 @@ public final class Ingress {
     Limiter limiter =
         new ConcurrencyLimiter(
             "ingress.max-in-flight", new FixedLimit(settings.requests().maxInFlight()));
-    RequestMessages messages = new RequestMessages();
+    RequestMessages messages = new RequestMessages(settings);
     RequestCompletion answers = new RequestCompletion(limiter, wiring, messages, settings);
     Materializer materializer = SystemMaterializer.get(system).materializer();
     RouteTable routes = new RouteTable(services);
     IngressAuthorization post =
         IngressAuthorization.of(system, settings.security(), routes, wiring);
-    RequestBody bodies = new RequestBody(settings, materializer);
-    ClientConnections clients = new ClientConnections(settings.connections(), wiring.ticker());
+    ResourceLimits jvm = ResourceLimits.ofJvm();
+    Budgets budgets =
+        new Budgets(
+            new MemoryBudget("request-bodies", jvm.requestBodies()),
+            new BufferBudget("ingress-buffers", jvm.ingressBuffers(), wiring.ticker()));
+    RequestBody bodies = new RequestBody(settings, materializer, budgets.bodies(), answers);
+    ClientConnections clients =
+        new ClientConnections(
+            settings.connections(),
+            ConnectionCapacity.of(
+                settings.connections().max(), jvm, settings.listener().tls().isPresent()),
+            budgets.buffers(),
+            wiring.observer(),
+            wiring.ticker());
     OpenStreams streams = new OpenStreams(settings.stream().maxOpen());
     StreamResponses replies =
         new StreamResponses(system, messages, answers, settings.stream(), wiring.ticker());
@@ -126,7 +148,6 @@ public final class Ingress {
             answers,
             post.guard(),
             new StreamRequestHandler(routes, streams, bodies, messages, answers, replies, sockets));
-    FileDescriptors.warnIfFewerThan(settings.connections().max());
     Optional<IngressTls> tls =
         settings
             .listener()
@@ -138,12 +159,18 @@ public final class Ingress {
         new HttpServerContext(
             ingress::handle,
             settings.listener().http2(),
+            settings.http().h2cUpgrade(),
             tls.<Supplier<SSLEngine>>map(loaded -> loaded::engine).orElse(null),
             settings.requests().timeout(),
             clients,
             settings.security().limits(),
             FrameLimits.of(settings.security().limits(), wiring),
-            new WebSocketLimits(settings.stream().maxElement(), settings.stream().pingInterval()),
+            new WebSocketLimits(
+                settings.stream().maxElement(),
+                settings.stream().pingInterval(),
+                settings.stream().writeTimeout()),
+            new ClientAddresses(settings.security().trustedProxies()),
+            new ProxyHeaderRejection(wiring.ticker()),
             new DateHeader(wiring.clock()),
             materializer);
     tls.ifPresent(loaded -> wiring.observer().certificate(loaded::figures));
@@ -166,7 +193,8 @@ public final class Ingress {
               }
               tls.ifPresent(loaded -> loaded.watch(system));
               StreamShutdown drain = new StreamShutdown(system, streams, wiring.ticker());
-              return new Ingress(system, settings, bound, limiter, clients, post, drain, tls);
+              return new Ingress(
+                  system, settings, bound, limiter, clients, post, drain, tls, budgets);
             });
   }
 
@@ -207,8 +235,13 @@ public final class Ingress {
   public List<HardLimitUsage> bounds() {
     return List.of(
         new HardLimitUsage(limiter.name(), limiter.limit(), limiter.inFlight()),
-        new HardLimitUsage("ingress.max-connections", settings.connections().max(), connections()),
+        new HardLimitUsage("ingress.max-connections", clients.max(), connections()),
         new HardLimitUsage(OpenStreams.LIMIT, settings.stream().maxOpen(), openStreams()));
+  }
+
+  /** Returns a source of usage figures for each memory budget of the ingress. */
+  public List<Supplier<MemoryUsage>> memoryBudgets() {
+    return List.of(budgets.bodies()::usage, budgets.buffers()::usage);
   }
 
   /** Requests that are not answered yet. */

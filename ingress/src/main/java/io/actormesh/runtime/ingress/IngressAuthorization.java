@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import java.time.Duration;
@@ -37,7 +36,7 @@ final class IngressAuthorization {
         Authenticator.open(
             security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
     RequestAuthorizer guard =
-        new RequestAuthorizer(authenticator, new AccessRules(security), routes, wiring.observer());
+        new RequestAuthorizer(authenticator, security, routes, wiring.observer());
     return new IngressAuthorization(guard, authenticator);
   }
 

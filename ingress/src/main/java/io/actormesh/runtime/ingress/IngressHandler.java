@@ -18,9 +18,7 @@ import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import io.actormesh.runtime.ingress.stream.StreamRequestHandler;
-import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter;
-import io.actormesh.throttle.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +43,6 @@ final class IngressHandler {
   private final IngressWiring wiring;
   private final RouteTable routes;
   private final RouteCounters counters;
-  private final Limiter limiter;
   private final PriorityReserve reserve;
   private final RequestBody bodies;
   private final RequestMessages messages;
@@ -74,7 +71,6 @@ final class IngressHandler {
     this.wiring = wiring;
     this.routes = routes;
     this.counters = new RouteCounters(routes, wiring.observer());
-    this.limiter = limiter;
     this.reserve = new PriorityReserve(limiter, wiring.gateway());
     this.bodies = bodies;
     this.messages = messages;
@@ -110,7 +106,7 @@ final class IngressHandler {
         return withoutBody(exchange, answers.preflight(exchange));
       }
       // So that a refused request costs next to nothing.
-      admit(exchange);
+      answers.acquire(exchange);
       checkRead(refused);
       checkHead(head);
       checkTarget(request);
@@ -174,17 +170,6 @@ final class IngressHandler {
     }
   }
 
-  private void admit(RequestExchange exchange) {
-    if (limiter.tryAcquire(Work.ONE, exchange.startedNanos) instanceof Refused refused) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(
-                  FailureCode.INGRESS_LIMIT,
-                  "The limit of " + refused.value() + " concurrent requests is reached.")
-              .by(refused.limit(), refused.value()));
-    }
-    exchange.admitted = true;
-  }
-
   private RouteMatch route(RequestExchange exchange) {
     HttpRequest request = exchange.request;
     String path = request.getUri().getPathString();
@@ -207,9 +192,7 @@ final class IngressHandler {
     RequestHead head = exchange.head;
     Terms own = new Terms(terms.deadline(head.deadline()), terms.priority(head.priority()));
     ClientByteLimit.enter(exchange, route, own.priority(), wiring.gateway());
-    if (reserve.begun()) {
-      reserve.enter(route, options(exchange, route, own, null, null));
-    }
+    enterReserve(exchange, route, own);
     if (route.streams()) {
       return streams.handle(exchange, match, route, message -> call(exchange, route, own, message));
     }
@@ -220,22 +203,20 @@ final class IngressHandler {
       return send(exchange, route, parameters, own, bodies.bytes(exchange))
           .handle((reply, failure) -> answers.finish(exchange, reply, failure));
     }
-    exchange.bodyTaken = true;
-    boolean awaitsEnd = !route.method().takesBody();
-    if (awaitsEnd) {
-      // The end of no body comes at once; a client that never sends it must not take up a place.
-      answers.release(exchange);
-    }
     return bodies
-        .collect(exchange)
+        .whole(exchange)
         .thenCompose(
             body -> {
-              if (awaitsEnd) {
-                admit(exchange);
-              }
+              enterReserve(exchange, route, own);
               return send(exchange, route, parameters, own, body);
             })
         .handle((reply, failure) -> answers.finish(exchange, reply, failure));
+  }
+
+  private void enterReserve(RequestExchange exchange, Route<?> route, Terms own) {
+    if (reserve.begun()) {
+      reserve.enter(route, options(exchange, route, own, null, null));
+    }
   }
 
   /** What the client's headers say about its call. */
@@ -288,7 +269,8 @@ final class IngressHandler {
         BaggageHeaders.pack(exchange.head.carried(), wiring.baggage().get()),
         session,
         true,
-        exchange.record == null ? null : exchange.record.report);
+        exchange.record == null ? null : exchange.record.report,
+        exchange.messageBytes);
   }
 
   /** Never makes the call: explaining a call must not make it. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * @param stream streaming operations
  * @param security authentication, access rules and limits
  * @param api what the ingress says about itself
- * @param compression whether large answers are compressed for clients that accept it
+ * @param http how requests are interpreted and responses written
  */
 public record IngressSettings(
     Listener listener,
@@ -29,7 +30,7 @@ public record IngressSettings(
     StreamSettings stream,
     IngressSecurity security,
     ApiSettings api,
-    boolean compression) {
+    HttpOptions http) {
 
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
@@ -130,7 +131,7 @@ public record IngressSettings(
         StreamSettings.of(node),
         ingress.security(),
         ApiSettings.of(node),
-        ingress.compression());
+        ingress.http());
   }
 
   private static Duration max(Duration one, Duration other) {

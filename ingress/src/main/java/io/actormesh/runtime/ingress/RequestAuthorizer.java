@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
@@ -26,11 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class RequestAuthorizer {
 
   private final Authenticator authenticator;
+  private final BrowserTokens browserTokens;
   private final IngressObserver observer;
   private final IdentityHashMap<Route<?>, RouteAccess> access = new IdentityHashMap<>();
 
   RequestAuthorizer(
-      Authenticator authenticator, AccessRules rules, RouteTable routes, IngressObserver observer) {
+      Authenticator authenticator,
+      IngressSecurity security,
+      RouteTable routes,
+      IngressObserver observer) {
+    AccessRules rules = new AccessRules(security);
+    this.browserTokens = new BrowserTokens(security);
     this.authenticator = authenticator;
     this.observer = observer;
     routes.all().forEach(route -> access.put(route, rules.of(route.guarded())));
@@ -44,7 +51,7 @@ final class RequestAuthorizer {
    * @throws InvalidRequestException if it may not
    */
   @Nullable CompletionStage<?> pass(RequestExchange exchange, Route<?> route) {
-    AuthenticationResult verdict = authenticator.check(presented(exchange.request));
+    AuthenticationResult verdict = authenticate(exchange, route);
     if (verdict instanceof AuthenticationResult.Pending pending) {
       return pending
           .later()
@@ -56,6 +63,16 @@ final class RequestAuthorizer {
     }
     settle(exchange, route, verdict);
     return null;
+  }
+
+  private AuthenticationResult authenticate(RequestExchange exchange, Route<?> route) {
+    AuthenticationResult byHeaders = authenticator.check(presented(exchange.request));
+    return route.streams() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
+        ? browserTokens
+            .find(exchange, route)
+            .map(authenticator::checkBrowserToken)
+            .orElse(byHeaders)
+        : byHeaders;
   }
 
   private void settle(RequestExchange exchange, Route<?> route, AuthenticationResult verdict) {
@@ -76,6 +93,9 @@ final class RequestAuthorizer {
     if (rules == null || !rules.allows(caller)) {
       boolean couldAuthenticate = !authenticator.challenges().isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;
+      if (missing && route.streams() && browserTokens.hasCrossSiteCookie(exchange.request)) {
+        throw refused(exchange, CredentialRejection.CROSS_SITE);
+      }
       throw refused(
           exchange, missing ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN);
     }
@@ -108,7 +128,7 @@ final class RequestAuthorizer {
       case MISSING -> FailureCode.UNAUTHENTICATED;
       case EXPIRED -> FailureCode.EXPIRED_CREDENTIALS;
       case KEYS_UNAVAILABLE -> FailureCode.KEYS_UNAVAILABLE;
-      case FORBIDDEN -> FailureCode.FORBIDDEN;
+      case FORBIDDEN, CROSS_SITE -> FailureCode.FORBIDDEN;
       default -> FailureCode.BAD_CREDENTIALS;
     };
   }

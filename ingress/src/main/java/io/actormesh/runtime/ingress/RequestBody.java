@@ -1,10 +1,12 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.NdjsonElements;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.stream.ByteLimit;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -34,12 +36,24 @@ public final class RequestBody {
   /** As much as may come at once. */
   private static final int CHUNK = 64 * 1024;
 
+  /** Bodies up to this size are bounded by the number of requests in flight alone. */
+  private static final int UNCOUNTED_BYTES = 1024;
+
   private static final Set<String> STREAMS = Set.of("x-ndjson", "ndjson", "jsonl");
 
   private final IngressSettings settings;
   private final Materializer materializer;
 
-  RequestBody(IngressSettings settings, Materializer materializer) {
+  private final MemoryBudget budget;
+  private final RequestCompletion permits;
+
+  RequestBody(
+      IngressSettings settings,
+      Materializer materializer,
+      MemoryBudget budget,
+      RequestCompletion permits) {
+    this.budget = budget;
+    this.permits = permits;
     this.settings = settings;
     this.materializer = materializer;
   }
@@ -102,32 +116,62 @@ public final class RequestBody {
    */
   byte[] bytes(RequestExchange exchange) {
     byte[] body = ((HttpEntity.Strict) exchange.request.entity()).getData().toArrayUnsafe();
-    return BodyCoding.plain(exchange.head, body, settings.requests().maxBody());
+    return decompressAndReserve(exchange, body);
   }
 
-  /** The body of a request, at once if it is here. */
+  private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
+    byte[] plain = BodyCoding.plain(exchange.head, body, settings.requests().maxBody());
+    if (plain.length > UNCOUNTED_BYTES) {
+      long size = BodyReservation.decodedSize(plain);
+      BodyReservation reservation = reservation(exchange);
+      if (!reservation.tryResize(size)) {
+        throw new InvalidRequestException(reservation.exhausted());
+      }
+      exchange.messageBytes = (int) Math.min(size, Integer.MAX_VALUE);
+    }
+    return plain;
+  }
+
+  private BodyReservation reservation(RequestExchange exchange) {
+    BodyReservation reservation = exchange.bodyMemory;
+    if (reservation == null) {
+      reservation = new BodyReservation(budget, exchange.head);
+      exchange.bodyMemory = reservation;
+    }
+    return reservation;
+  }
+
+  /**
+   * Returns the whole body. While the request waits for its body, it counts against the memory
+   * budget instead of the limit in flight, so that slow uploads do not lock out other requests.
+   *
+   * @return a stage that fails with {@link InvalidRequestException} if the body is rejected
+   * @throws InvalidRequestException if the body is rejected before it is read
+   */
   public CompletionStage<byte[]> whole(RequestExchange exchange) {
     if (isHere(exchange.request)) {
       return CompletableFuture.completedFuture(bytes(exchange));
     }
+    BodyReservation reservation = reservation(exchange);
+    if (!reservation.tryStartReading(
+        exchange.request.entity().getContentLengthOption().orElse(0))) {
+      throw new InvalidRequestException(reservation.exhausted());
+    }
     exchange.bodyTaken = true;
-    return collect(exchange);
-  }
-
-  /** The body of a request, as it comes in; fails with {@link InvalidRequestException}. */
-  CompletionStage<byte[]> collect(RequestExchange exchange) {
-    return collected(exchange.request)
+    permits.release(exchange);
+    return collect(exchange.request, reservation)
         .thenApply(
             body -> {
+              permits.acquire(exchange);
               Route<?> route = exchange.route;
               if (body.length > 0 && (route == null || route.method().takesBody())) {
                 checkJson(exchange.request.entity(), exchange.head);
               }
-              return BodyCoding.plain(exchange.head, body, settings.requests().maxBody());
+              return decompressAndReserve(exchange, body);
             });
   }
 
-  private CompletionStage<byte[]> collected(HttpRequest request) {
+  private CompletionStage<byte[]> collect(HttpRequest request, BodyReservation reservation) {
     return request
         .entity()
         .withoutSizeLimit()
@@ -136,7 +180,7 @@ public final class RequestBody {
         .runWith(
             Sink.fromGraph(
                 new BodyCollector(
-                    settings.requests().maxBody(), settings.requests().bodyTimeout())),
+                    settings.requests().maxBody(), settings.requests().bodyTimeout(), reservation)),
             materializer);
   }
 
@@ -149,7 +193,17 @@ public final class RequestBody {
       // Not reading is what tells the server to answer instead of "100 Continue".
       return done();
     }
-    CompletionStage<?> dropped = drop(request).handle((end, failure) -> "dropped, or given up");
+    BodyReservation reservation = new BodyReservation(budget, head);
+    if (!reservation.tryStartDiscarding()) {
+      return done();
+    }
+    CompletionStage<?> dropped =
+        drop(request)
+            .handle(
+                (end, failure) -> {
+                  reservation.close();
+                  return "dropped, or given up";
+                });
     OptionalLong length = request.entity().getContentLengthOption();
     boolean tooLong = length.isPresent() && length.getAsLong() > maxDropped();
     return tooLong ? done() : dropped;
@@ -183,6 +237,7 @@ public final class RequestBody {
             new NdjsonElements(
                 line,
                 broken,
+                exchange.request.getAttribute(RequestClient.KEY).orElseThrow().buffers().newClaim(),
                 settings.stream().maxElement(),
                 maxDropped(),
                 settings.requests().bodyTimeout()));

@@ -7,11 +7,14 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.http.RetainedBytes;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteTable;
+import io.actormesh.runtime.ingress.stream.EventSourceRetry;
+import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
@@ -24,6 +27,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -53,12 +57,16 @@ public final class RequestCompletion {
   private final RouteObserver refused;
   private final int maxResponse;
   private final boolean compression;
+  private final RetrySafety retrySafety;
+  private final Duration eventSourceRetry;
   private final SharedClientWarning sharedRates;
 
   RequestCompletion(
       Limiter limiter, IngressWiring wiring, RequestMessages messages, IngressSettings settings) {
     this.maxResponse = settings.security().limits().response();
-    this.compression = settings.compression();
+    this.compression = settings.http().compression();
+    this.retrySafety = new RetrySafety(settings.http().unknownOutcome(), wiring.gateway());
+    this.eventSourceRetry = settings.stream().retry();
     this.messages = messages;
     this.limiter = limiter;
     this.ticker = wiring.ticker();
@@ -80,13 +88,21 @@ public final class RequestCompletion {
       } else {
         ProblemDetails problem = problem(exchange, failure);
         outcome = outcome(problem);
-        response = Responses.problem(problem, exchange.head.requestId());
+        response = failure(exchange, problem);
       }
     } catch (RuntimeException | StackOverflowError unwritable) {
       ProblemDetails problem = problem(exchange, unwritable);
       response = Responses.problem(problem, exchange.head.requestId());
     }
     return end(exchange, response, outcome);
+  }
+
+  private HttpResponse failure(RequestExchange exchange, ProblemDetails problem) {
+    String requestId = exchange.head.requestId();
+    if (EventSourceRetry.applies(exchange.request, problem)) {
+      exchange.substitute = EventSourceRetry.response(problem, requestId, eventSourceRetry);
+    }
+    return Responses.problem(problem, requestId);
   }
 
   /** The answer to a preflight of an origin that may call. */
@@ -124,7 +140,8 @@ public final class RequestCompletion {
     if (exchange.record != null) {
       exchange.record.answered(response, now - exchange.startedNanos);
     }
-    return headers(exchange, response);
+    exchange.onAnswered();
+    return headers(exchange, exchange.substitute == null ? response : exchange.substitute);
   }
 
   private void count(RequestExchange exchange, int status, long nanos) {
@@ -159,6 +176,22 @@ public final class RequestCompletion {
     return Responses.json(json);
   }
 
+  /**
+   * Takes a permit of the limit in flight.
+   *
+   * @throws InvalidRequestException if there is none
+   */
+  public void acquire(RequestExchange exchange) {
+    if (limiter.tryAcquire(Work.ONE, exchange.startedNanos) instanceof Refused rejected) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+                  FailureCode.INGRESS_LIMIT,
+                  "The limit of " + rejected.value() + " concurrent requests is reached.")
+              .by(rejected.limit(), rejected.value()));
+    }
+    exchange.admitted = true;
+  }
+
   /** Gives the permit back before the answer, which may be a long way off. */
   public void release(RequestExchange exchange) {
     if (exchange.admitted) {
@@ -175,10 +208,7 @@ public final class RequestCompletion {
     }
     ProblemDetails problem = known(exchange, cause);
     if (exchange.route != null) {
-      problem = problem.target(exchange.route);
-      if (!exchange.route.operation().idempotent()) {
-        problem = problem.withoutRetryInvitation();
-      }
+      problem = retrySafety.apply(problem.target(exchange.route), exchange.route);
     }
     if (exchange.record != null) {
       exchange.record.failed(problem);
@@ -221,8 +251,8 @@ public final class RequestCompletion {
   }
 
   private static Outcome outcome(ProblemDetails problem) {
-    return switch (problem.status()) {
-      case 503, 504, ProblemDetails.WRITE_FAILED -> Outcome.DROPPED;
+    return switch (problem.code().httpStatus()) {
+      case 503, 504 -> Outcome.DROPPED;
       default -> problem.started() == Started.YES ? Outcome.SUCCESS : Outcome.IGNORED;
     };
   }
@@ -242,7 +272,15 @@ public final class RequestCompletion {
       headers.add(RawHeader.create(RequestHead.TRACE_STATE, exchange.trace.state()));
     }
     HttpResponse whole = response.withHeaders(headers);
-    return compression ? CompressedAnswers.of(exchange.request, whole) : whole;
+    return compression ? compressed(exchange, whole) : whole;
+  }
+
+  private static HttpResponse compressed(RequestExchange exchange, HttpResponse plain) {
+    HttpResponse compressed = CompressedAnswers.of(exchange.request, plain);
+    return plain.entity() instanceof HttpEntity.Strict body && !compressed.entity().isStrict()
+        ? compressed.addAttribute(
+            RetainedBytes.KEY, RetainedBytes.compressing(body.getData().size()))
+        : compressed;
   }
 
   private void addAllowance(RequestExchange exchange, List<HttpHeader> headers) {

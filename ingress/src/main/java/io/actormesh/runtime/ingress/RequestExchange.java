@@ -58,6 +58,17 @@ public final class RequestExchange {
   /** The authenticated identity; null if there is none. */
   @Nullable String identity;
 
+  /** The response to send instead of the failure that is counted and logged; usually null. */
+  @Nullable HttpResponse substitute;
+
+  /** The estimated heap size of the decoded message; 0 if the body is small. */
+  int messageBytes;
+
+  /** The body's share of the memory budget; null if the body is small. */
+  volatile @Nullable BodyReservation bodyMemory;
+
+  private boolean bodyOutlivesResponse;
+
   private final ClientAddresses addresses;
 
   /** Headers that the answer gets, whatever it will be; null if there are none. */
@@ -72,6 +83,30 @@ public final class RequestExchange {
     this.addresses = addresses;
   }
 
+  /** Returns whether the request has failed, even if its response has the status 200. */
+  public boolean hasFailed(HttpResponse response) {
+    return substitute != null || response.status().isFailure();
+  }
+
+  /** Keeps the body's memory reserved until the returned action runs, such as at a stream's end. */
+  public Runnable retainBodyMemory() {
+    bodyOutlivesResponse = true;
+    return this::releaseBodyMemory;
+  }
+
+  void onAnswered() {
+    if (!bodyOutlivesResponse) {
+      releaseBodyMemory();
+    }
+  }
+
+  private void releaseBodyMemory() {
+    BodyReservation reservation = bodyMemory;
+    if (reservation != null) {
+      reservation.close();
+    }
+  }
+
   /** So many bytes of its body or its answer have passed. */
   public void passed(int count) {
     if (bytes != null) {
@@ -80,7 +115,7 @@ public final class RequestExchange {
   }
 
   /** Gives the answer a header, whatever it will be. */
-  void answerWith(HttpHeader header) {
+  public void answerWith(HttpHeader header) {
     List<HttpHeader> headers = answerHeaders;
     if (headers == null) {
       headers = new ArrayList<>(4);

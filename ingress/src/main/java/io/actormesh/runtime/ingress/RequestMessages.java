@@ -9,6 +9,8 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.PathText;
 import io.actormesh.runtime.ingress.route.QueryForms;
 import io.actormesh.runtime.ingress.route.Route;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class RequestMessages {
 
   private final JsonMessages json = new JsonMessages();
+  private final List<String> ignoredParameters;
+
+  RequestMessages(IngressSettings settings) {
+    List<String> ignored = new ArrayList<>(settings.http().ignoredQueryParameters());
+    settings.security().auth().browser().queryParameter().ifPresent(ignored::add);
+    this.ignoredParameters = List.copyOf(ignored);
+  }
 
   /**
    * The values that path and query give to components of the message.
@@ -41,7 +50,7 @@ public final class RequestMessages {
       return Map.of();
     }
     Map<String, List<String>> parameters =
-        QueryForms.read(PathText.query(rawQuery.orElse("")), query);
+        QueryForms.read(PathText.query(rawQuery.orElse("")), query, ignoredParameters);
     for (String name : parameters.keySet()) {
       if (!query.contains(name)) {
         throw invalid(unknownQuery(route, query, name));
@@ -96,7 +105,7 @@ public final class RequestMessages {
       @Nullable Source<?, NotUsed> argument) {
     checkBody(route, body.length);
     try {
-      return json.read(route.operation(), body, parameters, null, argument);
+      return json.read(route.operation(), withoutByteOrderMark(body), parameters, null, argument);
     } catch (JsonProblem unreadable) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(unreadable.getMessage()) + ".")
@@ -127,7 +136,7 @@ public final class RequestMessages {
    */
   public Object readElement(Route<?> route, byte[] element, String place) {
     try {
-      return json.readArgumentElement(route.operation(), element);
+      return json.readArgumentElement(route.operation(), withoutByteOrderMark(element));
     } catch (JsonProblem unreadable) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, place + ": " + unreadable.getMessage() + ".")
@@ -148,6 +157,16 @@ public final class RequestMessages {
           ProblemDetails.of(
               FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(unwritable.getMessage())));
     }
+  }
+
+  /** RFC 8259, section 8.1, lets a parser ignore the mark, which Windows tools often write. */
+  private static byte[] withoutByteOrderMark(byte[] json) {
+    boolean marked =
+        json.length >= 3
+            && json[0] == (byte) 0xEF
+            && json[1] == (byte) 0xBB
+            && json[2] == (byte) 0xBF;
+    return marked ? Arrays.copyOfRange(json, 3, json.length) : json;
   }
 
   private static InvalidRequestException invalid(String detail) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.failure.Started;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -49,7 +49,12 @@ final class ProblemResponses {
       }
     }
     if (!route.operation().idempotent()) {
-      byStatus.put(ProblemDetails.WRITE_FAILED, List.of(FailureCode.STATE_UNAVAILABLE));
+      byStatus.put(
+          RetryStatuses.UNKNOWN_OUTCOME,
+          Arrays.stream(FailureCode.values())
+              .filter(code -> code.started() != Started.NO && happens(code, route))
+              .filter(code -> RetryStatuses.isRetried(code.httpStatus()))
+              .toList());
     }
     byStatus.forEach((status, codes) -> responses.set(status.toString(), response(status, codes)));
   }

@@ -130,7 +130,7 @@ class ApiDocumentRoutesTest {
             s.stream(),
             s.security(),
             off,
-            true);
+            IngressFixture.HTTP);
     try (IngressFixture other = new IngressFixture(silent)) {
       assertThat(other.send(other.request("GET", "/openapi.json")).statusCode()).isEqualTo(404);
       assertThat(other.send(other.request("GET", "/docs")).statusCode()).isEqualTo(404);

@@ -29,6 +29,14 @@ public final class FakeGateway implements CallGateway {
   /** What every client may still exchange. */
   volatile @Nullable CallerBytes bytes;
 
+  /** Whether services are reported as keyed or singleton services. */
+  volatile boolean stateful;
+
+  @Override
+  public boolean isStateful(String service) {
+    return stateful;
+  }
+
   private volatile Function<Object, CompletionStage<Object>> answer =
       message -> CompletableFuture.completedFuture(new Shop.Greeting("Hello, Ann!"));
 

@@ -53,7 +53,7 @@ class HostileJsonTest {
         body("a trailing comma", "{\"lines\":[],}"),
         body("single quotes", "{'lines':[]}"),
         body("text after the end", "{\"lines\":[]}{\"lines\":[]}"),
-        body("a byte order mark", "\uFEFF{\"lines\":[]}"),
+        body("two byte order marks", "\uFEFF\uFEFF{\"lines\":[]}"),
         body("a control character in text", "{\"lines\":[{\"item\":\"\u0000\",\"quantity\":1}]}"),
         body("a million tiny elements", "{\"lines\":[" + "1,".repeat(500_000) + "1]}"),
         body("a million unknown fields", fields(50_000)),

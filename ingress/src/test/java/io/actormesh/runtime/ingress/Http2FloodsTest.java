@@ -211,7 +211,7 @@ class Http2FloodsTest {
       for (int i = 0; i < 80; i++) {
         attacker.open(END_HEADERS, head);
       }
-      await().atMost(LONG).until(() -> ingress.ingress.inFlight() == 80);
+      await().atMost(LONG).until(() -> ingress.reservedForBodies() > 0);
       assertThat(use()).isTrue();
       for (int i = 0; i < 80; i++) {
         assertThat(attacker.read(HEADERS).isOk()).isFalse();
@@ -318,6 +318,6 @@ class Http2FloodsTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

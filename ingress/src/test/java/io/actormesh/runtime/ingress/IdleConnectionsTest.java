@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
-import io.actormesh.runtime.ingress.connection.FileDescriptors;
+import io.actormesh.runtime.memory.ResourceLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -83,10 +84,17 @@ class IdleConnectionsTest {
   }
 
   @Test
-  void tooFewFileDescriptorsAreSaidWithWhatToDo() {
-    assertThat(FileDescriptors.shortage(16_384, 1 << 20)).isEmpty();
-    assertThat(FileDescriptors.shortage(16_384, 4096).orElseThrow())
-        .contains("4096", "max-connections = 16384", "ulimit -n", "16896");
+  void theLimitFollowsTheDescriptorsAndTheHeap() {
+    long gib = 1L << 30;
+
+    assertThat(ConnectionCapacity.of(16_384, new ResourceLimits(gib, gib, 1 << 20), false))
+        .isEqualTo(new ConnectionCapacity(16_384, "actormesh.ingress.max-connections"));
+    assertThat(ConnectionCapacity.of(16_384, new ResourceLimits(gib, gib, 1024), false))
+        .isEqualTo(
+            new ConnectionCapacity(
+                576, "the process may open 1024 file descriptors; raise ulimit -n"));
+    assertThat(ConnectionCapacity.of(16_384, new ResourceLimits(gib / 4, gib, 1 << 20), true))
+        .isEqualTo(new ConnectionCapacity(2048, "the heap has 256 MiB; raise -Xmx"));
   }
 
   private static long fileDescriptors() {
@@ -141,6 +149,6 @@ class IdleConnectionsTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

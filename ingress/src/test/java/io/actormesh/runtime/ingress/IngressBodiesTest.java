@@ -35,6 +35,7 @@ class IngressBodiesTest {
 
   @BeforeEach
   void forget() {
+    await().atMost(Duration.ofSeconds(20)).until(() -> ingress.reservedForBodies() == 0);
     ingress.gateway.messages.clear();
     ingress.gateway.replies(new Shop.Greeting("x"));
   }
@@ -225,7 +226,7 @@ class IngressBodiesTest {
               "Content-Type: application/json",
               "Mesh-Deadline: 1ms",
               "Content-Length: 14"));
-      await().atMost(Duration.ofSeconds(20)).until(() -> ingress.ingress.inFlight() == 1);
+      await().atMost(Duration.ofSeconds(20)).until(() -> ingress.reservedForBodies() > 0);
       long admitted = System.nanoTime();
       await().until(() -> System.nanoTime() - admitted > Duration.ofMillis(1).toNanos());
 
@@ -289,11 +290,15 @@ class IngressBodiesTest {
                   "Content-Type: application/json",
                   "Content-Length: 14")
               + "{\"na");
-      await().until(() -> ingress.ingress.inFlight() == 1);
+      await().until(() -> ingress.reservedForBodies() > 0);
     }
 
-    await().atMost(Duration.ofSeconds(20)).until(() -> ingress.ingress.inFlight() == 0);
-    assertThat(ingress.observer.ended).containsExactly("POST /shop/greet 499");
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .untilAsserted(
+            () -> assertThat(ingress.observer.ended).containsExactly("POST /shop/greet 499"));
+    await().until(() -> ingress.reservedForBodies() == 0);
+    assertThat(ingress.ingress.inFlight()).isZero();
   }
 
   @ParameterizedTest
@@ -367,6 +372,6 @@ class IngressBodiesTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

@@ -169,6 +169,6 @@ class IngressDrainTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class IngressFixture implements AutoCloseable {
 
   static final String TRACE_PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+
+  public static final HttpOptions HTTP = read("", Map.of()).http();
 
   public final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "ingress-test");
   private final LinkLoops loops = LinkLoops.start("ingress-test", 0);
@@ -106,7 +109,7 @@ public final class IngressFixture implements AutoCloseable {
         streams(),
         IngressSecurity.OFF,
         api(),
-        true);
+        HTTP);
   }
 
   /** The usual settings, with what a configuration says about who may come in. */
@@ -117,11 +120,7 @@ public final class IngressFixture implements AutoCloseable {
   public static IngressSettings guarded(String ingress, Map<String, String> environment) {
     // Most tests are about HTTP/1.1.
     IngressSettings s = settings(ingress.contains("http2 = on"));
-    Config config =
-        ConfigFactory.parseString("actormesh.ingress { " + ingress + " }")
-            .withFallback(ConfigFactory.parseResources("reference.conf"))
-            .resolve();
-    NodeSettings.Ingress read = NodeSettings.load(config, environment).ingress();
+    NodeSettings.Ingress read = read(ingress, environment);
     return new IngressSettings(
         s.listener(),
         s.requests(),
@@ -130,7 +129,20 @@ public final class IngressFixture implements AutoCloseable {
         s.stream(),
         read.security(),
         api(),
-        read.compression());
+        read.http());
+  }
+
+  /** Returns the bytes that requests have reserved for their bodies. */
+  long reservedForBodies() {
+    return ingress.memoryBudgets().get(0).get().used();
+  }
+
+  private static NodeSettings.Ingress read(String ingress, Map<String, String> environment) {
+    Config config =
+        ConfigFactory.parseString("actormesh.ingress { " + ingress + " }")
+            .withFallback(ConfigFactory.parseResources("reference.conf"))
+            .resolve();
+    return NodeSettings.load(config, environment).ingress();
   }
 
   static ApiSettings api() {
@@ -147,7 +159,7 @@ public final class IngressFixture implements AutoCloseable {
         streams,
         s.security(),
         s.api(),
-        true);
+        HTTP);
   }
 
   public static StreamSettings streams() {

@@ -72,7 +72,7 @@ class IngressKeySetTest {
       for (int i = 0; i < 20; i++) {
         assertThat(greet(ingress, signed(issuer.rsa, "made-up-" + i)).statusCode()).isEqualTo(401);
       }
-      assertThat(issuer.asked).hasValue(1);
+      assertThat(issuer.asked).hasValue(2);
       assertThat(greet(ingress, good).statusCode()).isEqualTo(200);
     }
   }
@@ -96,7 +96,7 @@ class IngressKeySetTest {
       assertThat(ingress.ingress.warnings())
           .singleElement()
           .asString()
-          .contains(issuer.url(), "the last good one stays in use");
+          .contains(issuer.url(), "the last valid one stays in use");
       issuer.publish(TokenIssuer.other("rsa-2"));
       await().atMost(Duration.ofSeconds(20)).until(() -> greet(ingress, token).statusCode() == 401);
     }

@@ -173,6 +173,6 @@ class IngressLoadTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

@@ -123,7 +123,7 @@ class IngressProblemsTest {
     HttpResponse<String> response = ingress.send(ingress.post("/shop/greet", "{\"name\":\"Ann\"}"));
 
     // A write may have been committed, so the status must not ask the client to repeat it.
-    int status = code == FailureCode.STATE_UNAVAILABLE ? 507 : code.httpStatus();
+    int status = code == FailureCode.STATE_UNAVAILABLE ? 520 : code.httpStatus();
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains("\"code\":\"" + code.code() + "\"");
     assertThat(response.headers().firstValue("retry-after").isPresent())

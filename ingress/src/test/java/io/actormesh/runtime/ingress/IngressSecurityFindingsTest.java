@@ -22,7 +22,7 @@ class IngressSecurityFindingsTest {
         "auth.api-keys.keys.a.environment = NO_SUCH_VARIABLE | NO_SUCH_VARIABLE",
         "auth.jwt.jwks = \"http://example.org/keys\" | https",
         "auth.jwt.jwks = \"/tmp/keys.json\" | audience",
-        "auth.jwt.algorithms = [HS256] | RS256 or ES256",
+        "auth.jwt.algorithms = [HS256] | such as RS256",
         "access.rules = [ { routes = [\"*\"] } ] | either allow or deny",
         "access.rules = [ { allow = [bob], routes = [\"*\"] } ] | bob",
         "access.rules = [ { allow = [anyone], routes = [\"*\"], rout = 1 } ] | rout",

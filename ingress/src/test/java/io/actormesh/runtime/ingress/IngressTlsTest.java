@@ -89,6 +89,15 @@ class IngressTlsTest {
   }
 
   @Test
+  void aClientThatOffersOnlyHttp10IsServed() throws Exception {
+    try (SSLSocket socket = connect("TLSv1.3", "http/1.0")) {
+      assertThat(socket.getApplicationProtocol()).isEqualTo("http/1.0");
+      assertThat(new RawHttp(socket).send("GET /orders/1 HTTP/1.0\r\n\r\n").response())
+          .contains(" 200 ");
+    }
+  }
+
+  @Test
   void theChainIsSentWithItsIntermediateCertificate() throws Exception {
     try (SSLSocket connection = connect("TLSv1.3", "http/1.1")) {
       assertThat(connection.getSession().getPeerCertificates()).hasSize(2);

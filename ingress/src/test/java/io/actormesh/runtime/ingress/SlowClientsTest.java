@@ -169,6 +169,6 @@ public class SlowClientsTest {
         s.stream(),
         s.security(),
         s.api(),
-        true);
+        IngressFixture.HTTP);
   }
 }

@@ -135,7 +135,7 @@ class WebSocketTest {
         .contains("\"detail\":\"Message 2: $.value: expected ")
         .contains("\"path\":\"$.value\"")
         .contains("\"requestId\":\"r1\"");
-    assertThat(client.close()).isEqualTo(1011);
+    assertThat(client.close()).isEqualTo(1007);
     awaitEnd("POST /talks/{room} invalid");
   }
 
@@ -146,7 +146,7 @@ class WebSocketTest {
     WebSocketClient one = WebSocketClient.open(ingress, "/sums/a");
     one.send(" ".repeat(1001));
     assertThat(one.next()).contains("MESH-BODY-TOO-LARGE").contains("Message 1 is larger");
-    assertThat(one.close()).isEqualTo(1011);
+    assertThat(one.close()).isEqualTo(1009);
 
     WebSocketClient many = WebSocketClient.open(ingress, "/sums/a");
     many.send("{\"value\":1}");
@@ -155,7 +155,7 @@ class WebSocketTest {
     }
     assertThat(many.next())
         .contains("Message 2 is larger than 1000 bytes.", "\"started\":\"maybe\"");
-    assertThat(many.close()).isEqualTo(1011);
+    assertThat(many.close()).isEqualTo(1009);
     await()
         .atMost(Duration.ofSeconds(20))
         .untilAsserted(
@@ -172,7 +172,7 @@ class WebSocketTest {
     client.socket.sendBinary(ByteBuffer.wrap(new byte[] {1}), true).get(20, SECONDS);
 
     assertThat(client.next()).contains("Message 1 is binary");
-    assertThat(client.close()).isEqualTo(1011);
+    assertThat(client.close()).isEqualTo(1003);
   }
 
   @Test
@@ -184,7 +184,7 @@ class WebSocketTest {
     client.send("{}");
 
     assertThat(client.next()).contains("Message 2 is not expected");
-    assertThat(client.close()).isEqualTo(1011);
+    assertThat(client.close()).isEqualTo(1003);
   }
 
   @Test

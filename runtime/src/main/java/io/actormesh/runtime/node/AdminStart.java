@@ -66,6 +66,7 @@ final class AdminStart implements AdminPort {
     checks.warn("policies", node.controller()::warnings);
     checks.warn("services", node.health()::unhealthy);
     checks.warn("node", node.vitals()::warnings);
+    checks.warn("node", node::deploymentWarnings);
     checks.warn("front-door", this::warningsOfIngress);
     checks.warn("cluster", node.membership()::warnings);
     checks.warn("services", node.hosting().planned()::warnings);

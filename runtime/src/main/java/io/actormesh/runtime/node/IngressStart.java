@@ -45,7 +45,11 @@ final class IngressStart {
             explains(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.ticker()));
     return Ingress.start(node.system(), settings(plan), plan.exposed(), wiring)
-        .thenApply(OpenIngress::new);
+        .thenApply(
+            ingress -> {
+              ingress.memoryBudgets().forEach(node.metrics()::addMemoryBudget);
+              return new OpenIngress(ingress);
+            });
   }
 
   static IngressSettings settings(NodePlan plan) {

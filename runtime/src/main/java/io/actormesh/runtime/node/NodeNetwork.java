@@ -75,6 +75,8 @@ final class NodeNetwork {
                 new MemberAdmission(members),
                 host),
             open -> open.close(Duration.ZERO));
+    node.metrics().addMemoryBudget(host::memory);
+    node.metrics().addMemoryBudget(transport::memory);
     node.tls().ifPresent(loaded -> renew(transport, loaded));
     this.membership =
         Membership.start(

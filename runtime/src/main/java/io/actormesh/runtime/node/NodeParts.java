@@ -10,6 +10,7 @@ import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.entity.Entities;
@@ -23,6 +24,7 @@ import io.actormesh.runtime.vitals.NodeVitals;
 import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -37,6 +39,7 @@ final class NodeParts {
 
   private final NodePlan plan;
   private final NodeState state = new NodeState();
+  private final List<String> deploymentWarnings;
   private final NodeSystem node;
   private final NodeNetwork network;
   private final NodeServices services;
@@ -44,6 +47,13 @@ final class NodeParts {
   /** Starts the parts, and registers each as soon as it has started. */
   NodeParts(NodePlan plan, StartedParts started) {
     this.plan = plan;
+    List<String> warnings = new ArrayList<>(NodeDirectories.takeOver(plan.settings()));
+    PortMappingCheck.of(plan.settings())
+        .ifPresent(
+            finding ->
+                warnings.add(
+                    finding.path() + ": " + finding.problem() + ". " + finding.fix() + "."));
+    this.deploymentWarnings = List.copyOf(warnings);
     this.node = new NodeSystem(plan, started);
     this.network = new NodeNetwork(plan, node, started);
     this.services = new NodeServices(plan, node, network, state, started);
@@ -51,6 +61,11 @@ final class NodeParts {
 
   NodePlan plan() {
     return plan;
+  }
+
+  /** Returns the problems with the node's directories and ports that were found at its start. */
+  List<String> deploymentWarnings() {
+    return deploymentWarnings;
   }
 
   NodeSettings settings() {

@@ -6,6 +6,7 @@ import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.ContractSelfCheck;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.contract.FieldPath;
@@ -57,12 +58,14 @@ record NodePlan(
       List<ExposedService<?>> exposed,
       Map<String, Map<String, HealthCheck>> checks,
       @Nullable OpenTelemetry openTelemetry) {
-    Config application = OptionalModule.fitted(ClusterProfile.resolved(given.load()));
+    Config written = OptionalModule.fitted(ClusterProfile.resolved(given.load()));
     Findings findings = new Findings();
-    findings.addAll(given.strays(application));
-    NodeSettings settings = NodeSettings.load(application, environment, findings);
+    findings.addAll(given.strays(written));
+    LoadedSettings loaded = LoadedSettings.load(written, environment, findings);
+    NodeSettings settings = loaded.settings();
+    Config application = loaded.config();
     OptionalModule.check(settings, findings);
-    ConfiguredPolicies policies = ConfiguredPolicies.load(application, findings);
+    ConfiguredPolicies policies = ConfiguredPolicies.load(written, findings);
     if (!settings.node().faults()) {
       policies.forbidFaults(findings);
     }

@@ -88,6 +88,7 @@ final class NodeStart {
   /** Each step needs the one before it; the last one makes the node visible as ready. */
   private CompletionStage<Done> steps() {
     node.plan().warnings().forEach(warning -> LOG.warn("{}", warning));
+    node.deploymentWarnings().forEach(warning -> LOG.warn("{}", warning));
     assembly.lifecycle().install();
     connect();
     Supplier<CompletionStage<Done>> warm = warmUp();

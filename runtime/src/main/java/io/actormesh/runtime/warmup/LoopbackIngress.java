@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 /** An ingress on loopback before {@link EchoService}. */
 final class LoopbackIngress {
 
-  /** Few, as the node warns if it may not open as many files. */
   private static final int MAX_CONNECTIONS = 32;
 
   private final Ingress ingress;
@@ -65,7 +64,7 @@ final class LoopbackIngress {
             settings.stream(),
             IngressSecurity.OFF,
             settings.api(),
-            settings.compression());
+            settings.http());
     ExposedService<?> echo =
         ExposedService.of(
             EchoService.CONTRACT,

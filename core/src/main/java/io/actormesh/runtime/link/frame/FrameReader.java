@@ -26,7 +26,7 @@ public final class FrameReader {
   }
 
   /** The bytes kept for a frame that is not complete. */
-  int keptBytes() {
+  public int keptBytes() {
     ByteBuf kept = incomplete;
     return kept == null ? 0 : kept.readableBytes();
   }

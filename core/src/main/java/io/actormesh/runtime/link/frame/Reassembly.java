@@ -28,7 +28,7 @@ public final class Reassembly {
     return new Reassembly(budget, whole, totalBytes);
   }
 
-  int totalBytes() {
+  public int totalBytes() {
     return totalBytes;
   }
 

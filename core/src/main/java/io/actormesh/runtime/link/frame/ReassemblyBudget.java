@@ -1,17 +1,33 @@
 package io.actormesh.runtime.link.frame;
 
+import io.actormesh.runtime.memory.BufferAccount;
+import org.jspecify.annotations.Nullable;
+
 /** Limits the bytes that a connection may hold for reassembly. Owned by its loop. */
 public final class ReassemblyBudget {
 
   private final long limit;
   private long reserved;
 
-  public ReassemblyBudget(long limit) {
+  private final @Nullable BufferAccount shared;
+
+  /**
+   * Creates a budget.
+   *
+   * @param shared an account of the node's budget; null if the owner counts the bytes itself
+   */
+  public ReassemblyBudget(long limit, @Nullable BufferAccount shared) {
     this.limit = limit;
+    this.shared = shared;
+  }
+
+  /** Returns whether the limit of this connection alone would admit the bytes. */
+  public boolean fitsConnection(int bytes) {
+    return bytes <= limit - reserved;
   }
 
   public boolean tryReserve(int bytes) {
-    if (bytes > limit - reserved) {
+    if (!fitsConnection(bytes) || (shared != null && !shared.tryAdd(bytes))) {
       return false;
     }
     reserved += bytes;
@@ -20,6 +36,9 @@ public final class ReassemblyBudget {
 
   void giveBack(int bytes) {
     reserved -= bytes;
+    if (shared != null) {
+      shared.add(-bytes);
+    }
   }
 
   public long limit() {

@@ -10,17 +10,26 @@ final class StreamBuffer {
 
   private final ArrayDeque<Held> held = new ArrayDeque<>(0);
 
+  private long bytes;
+
+  /** Returns the size of the buffers that still hold an element. */
+  long bytes() {
+    return bytes;
+  }
+
   boolean isEmpty() {
     return held.isEmpty();
   }
 
   /** Takes over elements, each preceded by its size. */
   void addSized(ByteBuf elements) {
+    bytes += elements.capacity();
     held.add(new Held(elements, false));
   }
 
   /** Takes over one element. */
   void addWhole(ByteBuf element) {
+    bytes += element.capacity();
     held.add(new Held(element, true));
   }
 
@@ -32,18 +41,21 @@ final class StreamBuffer {
     }
     if (first.whole()) {
       held.remove();
+      bytes -= first.bytes().capacity();
       return first.bytes();
     }
     int length = FrameFields.readInt(first.bytes(), Integer.MAX_VALUE, "length of an element");
     ByteBuf element = first.bytes().readRetainedSlice(length);
     if (!first.bytes().isReadable()) {
       held.remove();
+      bytes -= first.bytes().capacity();
       first.bytes().release();
     }
     return element;
   }
 
   void release() {
+    bytes = 0;
     Held next = held.poll();
     while (next != null) {
       next.bytes().release();

@@ -8,6 +8,8 @@ import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.actormesh.runtime.link.frame.Reassembly;
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,12 +32,22 @@ public final class StreamReader
   private final long id;
   private final StreamWindow window;
   private final StreamBuffer buffer = new StreamBuffer();
+  private final BufferAccount account;
+  private final BufferClaim memory;
   private final AtomicBoolean inInbox = new AtomicBoolean();
   private final AtomicBoolean subscribed = new AtomicBoolean();
   private final AtomicLong wanted = new AtomicLong();
   private volatile Flow.@Nullable Subscriber<? super ByteBuf> arriving;
   private volatile boolean cancelled;
   private volatile boolean wrongRequest;
+  private volatile boolean evicted;
+
+  /** Whether the subscriber has requested elements since {@link #handedOut} was last reset. */
+  private volatile boolean requested;
+
+  /** The bytes emitted since the last request, which the subscriber may still hold. */
+  private long handedOut;
+
   private Flow.@Nullable Subscriber<? super ByteBuf> subscriber;
   private @Nullable Reassembly large;
   private @Nullable Throwable failure;
@@ -52,6 +64,13 @@ public final class StreamReader
     this.table = table;
     this.id = id;
     this.window = new StreamWindow(table.limits());
+    this.account = table.openAccount(this::onEviction);
+    this.memory = account.newClaim();
+  }
+
+  private void onEviction() {
+    evicted = true;
+    wake();
   }
 
   long id() {
@@ -78,6 +97,7 @@ public final class StreamReader
     if (elements <= 0) {
       wrongRequest = true;
     } else {
+      requested = true;
       long sum = wanted.addAndGet(elements);
       if (sum < 0) {
         wanted.set(Long.MAX_VALUE);
@@ -105,6 +125,11 @@ public final class StreamReader
   public void onLoop() {
     inInbox.set(false);
     attach();
+    if (evicted && !over) {
+      StreamFailure slow = table.evicted();
+      giveUp(slow.fault(), slow.detail());
+      fail(slow);
+    }
     if (wrongRequest && !over && !cancelled) {
       failure = new IllegalArgumentException("elements requested: none (expected: above 0)");
       giveUp(StreamFault.CANCELLED, "the reader broke the rules of streams");
@@ -180,6 +205,7 @@ public final class StreamReader
       }
       parts = Reassembly.start(table.largeElements(), table.allocator(), total);
       large = parts;
+      countMemory();
     }
     parts.append(body, more);
     if (!more) {
@@ -237,6 +263,7 @@ public final class StreamReader
     }
     buffer.release();
     discardParts();
+    account.close();
   }
 
   private void leave(@Nullable StreamFault fault) {
@@ -282,6 +309,25 @@ public final class StreamReader
     } else if (opened && !ended && window.due()) {
       table.grant(window, id);
     }
+    countMemory();
+  }
+
+  private void countMemory() {
+    if (over || (ended && buffer.isEmpty())) {
+      account.close();
+      return;
+    }
+    forgetConsumed();
+    // A subscriber with unbounded demand processes each element as it arrives.
+    long atSubscriber = wanted.get() == Long.MAX_VALUE ? 0 : handedOut;
+    memory.resize(buffer.bytes() + atSubscriber + (large == null ? 0 : large.totalBytes()));
+  }
+
+  private void forgetConsumed() {
+    if (requested) {
+      requested = false;
+      handedOut = 0;
+    }
   }
 
   private void emit(ByteBuf element, int length) {
@@ -290,6 +336,8 @@ public final class StreamReader
       wanted.decrementAndGet();
     }
     window.consumed(1, length);
+    forgetConsumed();
+    handedOut += length;
     try {
       reader.onNext(element);
     } catch (RuntimeException thrown) {

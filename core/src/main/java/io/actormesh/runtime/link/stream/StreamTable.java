@@ -14,6 +14,7 @@ import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.FrameWriter;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.actormesh.runtime.link.frame.ReassemblyBudget;
+import io.actormesh.runtime.memory.BufferAccount;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoop;
@@ -57,7 +58,7 @@ public final class StreamTable {
   private final FrameOutbox outbox;
   private final FrameWriter writer;
   private final LoopInbox inbox;
-  private final ReassemblyBudget large = new ReassemblyBudget(Long.MAX_VALUE);
+  private final ReassemblyBudget large = new ReassemblyBudget(Long.MAX_VALUE, null);
   private final LongObjectHashMap<StreamWriter> writers = new LongObjectHashMap<>(8);
   private final LongObjectHashMap<StreamReader> readers = new LongObjectHashMap<>(8);
   private final ArrayDeque<StreamWriter> line = new ArrayDeque<>();
@@ -267,6 +268,19 @@ public final class StreamTable {
     return new StreamFailure(
         StreamFault.TOO_LARGE,
         "an element has " + bytes + " bytes (at most: " + maxPayloadBytes() + ")");
+  }
+
+  /** Opens the account of one stream in the node's budget for link buffers. */
+  BufferAccount openAccount(Runnable onEviction) {
+    return context.buffers().open(onEviction);
+  }
+
+  StreamFailure evicted() {
+    return new StreamFailure(
+        StreamFault.TOO_MANY,
+        "the stream's reader is too slow, and the node's memory budget link-buffers ("
+            + context.buffers().limit()
+            + " bytes) is exhausted");
   }
 
   private StreamFailure tooMany() {

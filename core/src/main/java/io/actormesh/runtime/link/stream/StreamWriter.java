@@ -5,11 +5,14 @@ import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import io.actormesh.runtime.link.frame.FrameOutbox;
 import io.actormesh.runtime.link.frame.FrameWriter;
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.internal.PlatformDependent;
 import java.util.Queue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,11 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
   private final Queue<ByteBuf> elements;
   private final StreamDemand demand;
   private final AtomicBoolean inInbox = new AtomicBoolean();
+  private final BufferAccount account;
+  private final BufferClaim memory;
+  private final AtomicLong producedBytes = new AtomicLong();
+  private long writtenBytes;
+  private volatile boolean evicted;
   private volatile Flow.@Nullable Subscription arriving;
 
   /** How the producer ended: {@link #COMPLETED} or what it failed with. */
@@ -53,6 +61,13 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
     this.mustStart = mustStart;
     demand = new StreamDemand(table.limits());
     elements = PlatformDependent.newFixedMpscQueue(Math.max(2, table.limits().windowElements()));
+    account = table.openAccount(this::onEviction);
+    memory = account.newClaim();
+  }
+
+  private void onEviction() {
+    evicted = true;
+    wake();
   }
 
   long id() {
@@ -76,6 +91,8 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
       element.release();
       return;
     }
+    // Signals are serial, so this needs no atomic addition.
+    producedBytes.lazySet(producedBytes.get() + element.readableBytes());
     if (!elements.offer(element)) {
       element.release();
       overflowed = true;
@@ -114,13 +131,20 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
     }
     if (over) {
       abandon();
+    } else if (evicted) {
+      fail(table.evicted());
     } else {
+      countMemory();
       if (overflowed) {
         cancelProducer();
       }
       ask();
       table.queue(this);
     }
+  }
+
+  private void countMemory() {
+    memory.resize(producedBytes.get() - writtenBytes);
   }
 
   /** The reader has granted more. */
@@ -144,6 +168,7 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
       return;
     }
     over = true;
+    account.close();
     table.closed(this, fault);
     if (mustStart && !started) {
       started = true;
@@ -216,6 +241,7 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
     }
     if (first != null && (inParts || demand.granted())) {
       writeSome(first, outbox, writer);
+      countMemory();
     }
     if (peek() == null && ending instanceof Throwable failure) {
       fail(StreamFailure.of(failure));
@@ -223,6 +249,7 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
     }
     if (peek() == null && ending != null) {
       over = true;
+      account.close();
       table.writeEnd(id, null);
       table.closed(this, null);
       return false;
@@ -256,6 +283,7 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
     }
     int length = Math.min(size, table.chunkBytes());
     StreamFrames.part(writer, outbox.room(), id, element, length, !inParts);
+    writtenBytes += length;
     inParts = length < size;
     if (!inParts) {
       element.release();
@@ -281,6 +309,7 @@ final class StreamWriter implements Flow.Subscriber<ByteBuf>, LoopInbox.Item {
       element = peek();
     }
     writer.end(out, start);
+    writtenBytes += bytes;
     table.observer().onStreamElements(true, count, bytes);
   }
 

@@ -41,6 +41,7 @@ public final class MeshCollector implements MultiCollector {
             metrics.ingressRejections(),
             metrics.ingressCuts()));
     families.addAll(IngressFamilies.of(metrics.ingressBounds()));
+    families.addAll(MemoryFamilies.of(metrics.memoryBudgets()));
     families.addAll(OutputFamilies.of(metrics.outputs()));
     metrics
         .certificate()

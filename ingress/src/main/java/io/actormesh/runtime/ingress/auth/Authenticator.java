@@ -1,11 +1,13 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.membership.tls.CredentialFiles;
+import io.actormesh.membership.tls.Credentials;
+import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +29,7 @@ public final class Authenticator {
   private final String apiKeyHeader;
   private final @Nullable ApiKeys apiKeys;
   private final @Nullable JwtVerifier tokens;
-  private final @Nullable JwksCache signers;
+  private final @Nullable SigningKeys signers;
   private final List<String> challenges;
   private final Duration period;
 
@@ -35,7 +37,7 @@ public final class Authenticator {
       IngressSecurity.Auth settings,
       @Nullable ApiKeys apiKeys,
       @Nullable JwtVerifier tokens,
-      @Nullable JwksCache signers) {
+      @Nullable SigningKeys signers) {
     this.apiKeyHeader = settings.apiKeys().header();
     this.apiKeys = apiKeys;
     this.tokens = tokens;
@@ -65,8 +67,9 @@ public final class Authenticator {
       if (jwt == null) {
         return new Authenticator(settings, keys, null, null);
       }
-      JwksCache signers = new JwksCache(jwt, source(jwt, blocking), ticker);
-      return new Authenticator(settings, keys, new JwtVerifier(jwt, signers, clock), signers);
+      SigningKeys signers = new SigningKeys(jwt, clock, blocking);
+      return new Authenticator(
+          settings, keys, new JwtVerifier(jwt, signers, clock, ticker), signers);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(
           "actormesh.ingress.auth.api-keys.file cannot be read: " + unreadable.getMessage(),
@@ -99,14 +102,21 @@ public final class Authenticator {
                         "",
                         "the file " + Path.of(uri) + " is not there or not readable",
                         "Set it to the path or the URL of a JSON Web Key Set")));
+    settings
+        .jwt()
+        .flatMap(IngressSecurity.Jwt::authorities)
+        .ifPresent(file -> checkAuthorities(file, findings));
     return findings;
   }
 
-  private static JwksSource source(IngressSecurity.Jwt jwt, Executor blocking) {
-    URI uri = jwt.keys();
-    return "file".equals(uri.getScheme())
-        ? new FileJwksSource(Path.of(uri), blocking)
-        : new HttpJwksSource(uri, jwt.timeout(), blocking);
+  private static void checkAuthorities(Path file, List<Finding> findings) {
+    try {
+      var unused =
+          Credentials.read(CredentialFiles.ofClient(file), InstantSource.system().instant());
+    } catch (TlsFileException unusable) {
+      String key = SigningKeys.SECTION + "." + unusable.part().key();
+      findings.add(Finding.error(key, "", unusable.problem(), unusable.fix()));
+    }
   }
 
   private static Duration period(IngressSecurity.Auth settings) {
@@ -122,7 +132,7 @@ public final class Authenticator {
 
   /** Fetches the issuer's keys for the first time; completes, never fails, when that has ended. */
   public CompletionStage<Boolean> warmUp() {
-    return signers == null ? CompletableFuture.completedFuture(true) : signers.fetch();
+    return signers == null ? CompletableFuture.completedFuture(true) : signers.reload();
   }
 
   /** How often {@link #refresh} is to be called. */
@@ -176,6 +186,12 @@ public final class Authenticator {
       return apiKey(key);
     }
     return token(authorization == null ? "" : authorization);
+  }
+
+  /** Authenticates a value that is either a JWT, which has two dots, or an API key. */
+  public AuthenticationResult checkBrowserToken(String value) {
+    boolean jwt = value.chars().filter(c -> c == '.').count() == 2;
+    return apiKeys == null || (tokens != null && jwt) ? token(BEARER + value) : apiKey(value);
   }
 
   private AuthenticationResult apiKey(String key) {

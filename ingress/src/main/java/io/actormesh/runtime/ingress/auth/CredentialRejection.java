@@ -4,6 +4,11 @@ package io.actormesh.runtime.ingress.auth;
 public enum CredentialRejection {
   /** None were shown, and some are needed. */
   MISSING("missing", "The route needs credentials, and the request has none."),
+  /** The only credential is a cookie that was sent on behalf of a page of another site. */
+  CROSS_SITE(
+      "cross-site",
+      "The cookie is ignored for pages of other origins, unless they are in ingress.cors.origins"
+          + " and ingress.cors.credentials is on."),
   /** They cannot be read. */
   MALFORMED("malformed", "The credentials cannot be read."),
   /** More than one set was shown, so that the caller is ambiguous. */

@@ -4,16 +4,14 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
-import java.nio.charset.StandardCharsets;
-import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,28 +34,26 @@ final class Jwks {
   }
 
   /**
-   * Reads a JSON Web Key Set, and keeps the keys that can verify one of the algorithms.
+   * Returns the keys of a set that can verify one of the algorithms.
    *
-   * @throws ParseException if it is none, or none of its keys is of use
+   * @throws KeySourceException if there are none or more than 100
    */
-  static Jwks parse(byte[] json, Set<String> algorithms) throws ParseException {
-    JWKSet set = JWKSet.parse(new String(json, StandardCharsets.UTF_8));
+  static Jwks of(JWKSet set, Set<String> algorithms) throws KeySourceException {
     List<Signer> signers = new ArrayList<>();
     for (JWK key : set.getKeys()) {
-      Signer signer = signer(key);
-      if (signer != null && algorithms.contains(signer.algorithm().getName())) {
-        signers.add(signer);
+      JWSVerifier verifier = verifier(key);
+      if (verifier != null) {
+        verifier.supportedJWSAlgorithms().stream()
+            .filter(algorithm -> algorithms.contains(algorithm.getName()) && may(key, algorithm))
+            .forEach(algorithm -> signers.add(new Signer(key.getKeyID(), algorithm, verifier)));
       }
     }
-    if (signers.isEmpty() || signers.size() > MOST_KEYS) {
-      throw new ParseException(
-          signers.size() + " keys are of use for " + algorithms + " (expected: 1 to 100)", 0);
+    long keys = signers.stream().map(Signer::verifier).distinct().count();
+    if (keys == 0 || keys > MOST_KEYS) {
+      throw new KeySourceException(
+          keys + " keys are usable for " + algorithms + " (expected: 1 to " + MOST_KEYS + ")");
     }
     return new Jwks(List.copyOf(signers));
-  }
-
-  int size() {
-    return signers.size();
   }
 
   /** Whether there is a key for such a token. */
@@ -90,27 +86,18 @@ final class Jwks {
         && (header.getKeyID() == null || header.getKeyID().equals(signer.id()));
   }
 
-  private static @Nullable Signer signer(JWK key) {
+  private static @Nullable JWSVerifier verifier(JWK key) {
     if (key.getKeyUse() != null && !key.getKeyUse().equals(KeyUse.SIGNATURE)) {
       return null;
     }
     try {
-      if (key instanceof RSAKey rsa
-          && rsa.size() >= LEAST_RSA_BITS
-          && may(key, JWSAlgorithm.RS256)) {
-        return new Signer(
-            key.getKeyID(), JWSAlgorithm.RS256, new RSASSAVerifier(rsa.toRSAPublicKey()));
+      if (key instanceof RSAKey rsa && rsa.size() >= LEAST_RSA_BITS) {
+        return new RSASSAVerifier(rsa.toRSAPublicKey());
       }
-      if (key instanceof ECKey ec
-          && Curve.P_256.equals(ec.getCurve())
-          && may(key, JWSAlgorithm.ES256)) {
-        return new Signer(
-            key.getKeyID(), JWSAlgorithm.ES256, new ECDSAVerifier(ec.toECPublicKey()));
-      }
+      return key instanceof ECKey ec ? new ECDSAVerifier(ec.toECPublicKey()) : null;
     } catch (JOSEException unusable) {
       return null;
     }
-    return null;
   }
 
   private static boolean may(JWK key, JWSAlgorithm algorithm) {

@@ -3,18 +3,22 @@ package io.actormesh.runtime.ingress.auth;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.call.Identity;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.ingress.LogRateLimiter;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies JSON Web Tokens (RFC 7519) by the rules of RFC 8725: a fixed list of algorithms, and
@@ -23,11 +27,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class JwtVerifier {
 
+  private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
+  private static final int MAX_LOGGED_LENGTH = 256;
+
+  private final Ticker ticker;
+  private final LogRateLimiter issuerLog;
+  private final LogRateLimiter audienceLog;
   private final Jwt settings;
-  private final JwksCache keys;
+  private final SigningKeys keys;
   private final InstantSource clock;
 
-  JwtVerifier(Jwt settings, JwksCache keys, InstantSource clock) {
+  JwtVerifier(Jwt settings, SigningKeys keys, InstantSource clock, Ticker ticker) {
+    this.ticker = ticker;
+    this.issuerLog = new LogRateLimiter(ticker.nowNanos());
+    this.audienceLog = new LogRateLimiter(ticker.nowNanos());
     this.settings = settings;
     this.keys = keys;
     this.clock = clock;
@@ -47,18 +60,15 @@ final class JwtVerifier {
     if (!settings.algorithms().contains(token.getHeader().getAlgorithm().getName())) {
       return AuthenticationResult.rejected(CredentialRejection.ALGORITHM);
     }
-    Jwks present = keys.keys();
+    Jwks present = keys.current();
     if (present != null && present.knows(token.getHeader())) {
       return signed(token, present);
     }
-    CompletionStage<Boolean> newer = keys.newer();
-    return newer == null
-        ? unknown(present)
-        : new AuthenticationResult.Pending(newer.thenApply(fetched -> again(token)));
+    return new AuthenticationResult.Pending(keys.reload().thenApply(reloaded -> again(token)));
   }
 
   private AuthenticationResult again(SignedJWT token) {
-    Jwks present = keys.keys();
+    Jwks present = keys.current();
     return present != null && present.knows(token.getHeader())
         ? signed(token, present)
         : unknown(present);
@@ -99,9 +109,14 @@ final class JwtVerifier {
 
   private @Nullable CredentialRejection fault(JWTClaimsSet claims) {
     if (!settings.issuer().equals(claims.getIssuer())) {
+      logMismatch(issuerLog, "iss", claims.getIssuer(), "issuer", settings.issuer());
       return CredentialRejection.ISSUER;
     }
-    if (claims.getAudience().stream().noneMatch(settings.audiences()::contains)) {
+    List<String> audience = claims.getAudience();
+    if (audience.isEmpty()
+        ? !settings.allowMissingAudience()
+        : audience.stream().noneMatch(settings.audiences()::contains)) {
+      logMismatch(audienceLog, "aud", audience, "audience", settings.audiences());
       return CredentialRejection.AUDIENCE;
     }
     Date expiry = claims.getExpirationTime();
@@ -115,6 +130,21 @@ final class JwtVerifier {
     Date begin = claims.getNotBeforeTime();
     boolean early = begin != null && now.plus(settings.clockSkew()).isBefore(begin.toInstant());
     return early ? CredentialRejection.NOT_YET_VALID : null;
+  }
+
+  /** Logs both values of a correctly signed token, whose rejection is usually a wrong setting. */
+  private void logMismatch(
+      LogRateLimiter limiter, String claim, @Nullable Object actual, String key, Object expected) {
+    if (limiter.isDue(ticker.nowNanos())) {
+      String text = String.valueOf(actual).replaceAll("\\p{Cntrl}", "?");
+      LOG.warn(
+          "Rejected a token whose {} claim is '{}', because {}.{} is '{}'",
+          claim,
+          text.substring(0, Math.min(text.length(), MAX_LOGGED_LENGTH)),
+          SigningKeys.SECTION,
+          key,
+          expected);
+    }
   }
 
   /** A claim by its name, or by the path to it. */

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.connection;
 
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -23,7 +25,15 @@ public final class ClientConnection {
   private volatile boolean speaking;
   private volatile boolean cut;
 
-  ClientConnection(Channel channel, long dueNanos) {
+  private final BufferAccount buffers;
+
+  ClientConnection(Channel channel, long dueNanos, BufferBudget budget, Runnable onEviction) {
+    this.buffers =
+        budget.open(
+            () -> {
+              onEviction.run();
+              cut();
+            });
     this.channel = channel;
     this.dueNanos = new AtomicLong(dueNanos);
   }
@@ -36,6 +46,11 @@ public final class ClientConnection {
 
     /** A request is answered. */
     void answered();
+  }
+
+  /** Returns the account of this connection's buffers. Its eviction resets the connection. */
+  public BufferAccount buffers() {
+    return buffers;
   }
 
   /** Tells of requests from here on. */

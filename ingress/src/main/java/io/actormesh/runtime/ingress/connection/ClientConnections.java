@@ -1,7 +1,9 @@
 package io.actormesh.runtime.ingress.connection;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.memory.BufferBudget;
 import io.netty.channel.Channel;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +39,21 @@ public final class ClientConnections {
   private volatile long fullUntilNanos;
   private final LogRateLimiter telling;
 
-  public ClientConnections(ConnectionLimits limits, Ticker ticker) {
+  private final LogRateLimiter evictionLog;
+  private final ConnectionCapacity capacity;
+  private final BufferBudget buffers;
+  private final IngressObserver observer;
+
+  public ClientConnections(
+      ConnectionLimits limits,
+      ConnectionCapacity capacity,
+      BufferBudget buffers,
+      IngressObserver observer,
+      Ticker ticker) {
+    this.capacity = capacity;
+    this.buffers = buffers;
+    this.observer = observer;
+    this.evictionLog = new LogRateLimiter(ticker.nowNanos());
     this.limits = limits;
     this.ticker = ticker;
     this.headNanos = limits.headTimeout().toNanos();
@@ -48,8 +64,9 @@ public final class ClientConnections {
   /** Takes a new connection; null if there is no room for it. */
   public @Nullable ClientConnection accept(Channel channel) {
     long now = ticker.nowNanos();
-    ClientConnection connection = new ClientConnection(channel, now + headNanos);
-    boolean room = open.size() < limits.max() || makeRoom(now);
+    ClientConnection connection =
+        new ClientConnection(channel, now + headNanos, buffers, this::onEviction);
+    boolean room = open.size() < capacity.max() || makeRoom(now);
     (room ? open : cut).add(connection);
     channel.closeFuture().addListener(closed -> forget(connection));
     if (!room) {
@@ -58,7 +75,25 @@ public final class ClientConnections {
     return room ? connection : null;
   }
 
+  /** Returns the maximum number of open connections. */
+  public int max() {
+    return capacity.max();
+  }
+
+  private void onEviction() {
+    observer.connectionCut("memory");
+    if (evictionLog.isDue(ticker.nowNanos())) {
+      LOG.warn(
+          "The memory budget {} ({} bytes) is exhausted, so the ingress resets the connections of"
+              + " the slowest clients. If they are legitimate, raise -Xmx and"
+              + " -XX:MaxDirectMemorySize",
+          buffers.name(),
+          buffers.limit());
+    }
+  }
+
   private void forget(ClientConnection connection) {
+    connection.buffers().close();
     open.remove(connection);
     cut.remove(connection);
   }
@@ -102,12 +137,12 @@ public final class ClientConnections {
       return false;
     }
     sweep();
-    if (open.size() >= limits.max()) {
+    if (open.size() >= capacity.max()) {
       List<ClientConnection> idle = longestIdle();
       idle.forEach(this::cut);
       tell(now, idle.size());
     }
-    if (open.size() < limits.max()) {
+    if (open.size() < capacity.max()) {
       return true;
     }
     fullUntilNanos = now + FULL_NANOS;
@@ -122,7 +157,7 @@ public final class ClientConnections {
         .filter(ClientConnection::isIdle)
         .map(one -> new Due(one, one.dueNanos() - base))
         .sorted(Comparator.comparingLong(Due::nanos))
-        .limit(limits.max() / 64 + 1)
+        .limit(capacity.max() / 64 + 1)
         .map(Due::connection)
         .toList();
   }
@@ -142,8 +177,9 @@ public final class ClientConnections {
       return;
     }
     LOG.warn(
-        "The ingress has all of its {} connections (actormesh.ingress.max-connections): {}",
-        limits.max(),
+        "The ingress has all of its {} connections ({}): {}",
+        capacity.max(),
+        capacity.reason(),
         closed == 0
             ? "none is idle, new ones are turned away"
             : "those that have been idle longest are closed for new ones");

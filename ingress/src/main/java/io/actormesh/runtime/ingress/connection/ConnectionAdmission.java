@@ -60,8 +60,7 @@ public final class ConnectionAdmission {
     this.connections = connections;
     this.addresses = new ClientAddresses(settings.security().trustedProxies());
     this.most = settings.security().limits().newConnections();
-    this.mostWaiting =
-        Math.max(1, Math.min(settings.connections().max() / 4, Math.max(CROWD, 2 * most)));
+    this.mostWaiting = Math.max(1, Math.min(connections.max() / 4, Math.max(CROWD, 2 * most)));
     this.observer = observer;
     this.ticker = ticker;
     this.telling = new LogRateLimiter(ticker.nowNanos());

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.connection;
 
 import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
@@ -16,7 +17,17 @@ public final class RequestClient {
       AttributeKey.create("request-client", RequestClient.class);
 
   private final List<OpenStream> unread = new ArrayList<>(0);
+  private final BufferAccount buffers;
   private boolean gone;
+
+  public RequestClient(BufferAccount buffers) {
+    this.buffers = buffers;
+  }
+
+  /** Returns the account of the client's connection in the budget for ingress buffers. */
+  public BufferAccount buffers() {
+    return buffers;
+  }
 
   /** A stream waits to be read by it, and is given up if that is no longer possible. */
   public void awaitReader(OpenStream stream) {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.channel.Channel;
 
 /** Reads from a socket as long as little waits. On its event loop. */
@@ -9,25 +11,38 @@ class AutoReadInput implements BodyPublisher.Input {
   private static final int MOST_WAITING = 64 * 1024;
 
   private final Channel channel;
-  private long waiting;
+  private final BufferAccount account;
+  private final BufferClaim memory;
 
-  AutoReadInput(Channel channel) {
+  AutoReadInput(Channel channel, BufferAccount account) {
+    this.account = account;
+    this.memory = account.newClaim();
     this.channel = channel;
   }
 
   @Override
   public void waiting(int bytes) {
-    waiting += bytes;
-    if (waiting > MOST_WAITING) {
+    memory.add(bytes);
+    if (memory.size() > highWaterMark()) {
       var unused = channel.config().setAutoRead(false);
     }
   }
 
   @Override
   public void taken(int bytes) {
-    waiting -= bytes;
-    if (waiting <= MOST_WAITING / 2 && !channel.config().isAutoRead()) {
+    memory.add(-bytes);
+    if (memory.size() <= highWaterMark() / 2 && !channel.config().isAutoRead()) {
       var unused = channel.config().setAutoRead(true);
     }
+  }
+
+  /** Pausing earlier while memory is scarce avoids resetting connections. */
+  private int highWaterMark() {
+    return account.budget().isUnderPressure() ? 0 : MOST_WAITING;
+  }
+
+  /** Stops counting the bytes that still wait. */
+  void close() {
+    memory.close();
   }
 }

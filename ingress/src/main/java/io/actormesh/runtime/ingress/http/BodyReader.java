@@ -74,6 +74,11 @@ final class BodyReader {
     return ended;
   }
 
+  /** Returns whether the request is known to have no body. */
+  boolean isAbsent() {
+    return ended && begun.isEmpty();
+  }
+
   boolean isEmpty() {
     return begun.isEmpty();
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,7 +25,10 @@ final class FrameGuard extends ChannelDuplexHandler {
   private final FrameScan scan;
   private boolean over;
 
-  FrameGuard(FrameLimits limits) {
+  private final BufferClaim partialInput;
+
+  FrameGuard(FrameLimits limits, BufferClaim partialInput) {
+    this.partialInput = partialInput;
     this.limits = limits;
     this.budget = new FrameBudget(limits.controlFrames(), limits.ticker());
     this.scan = new FrameScan(budget, limits.headerBlock());
@@ -46,6 +50,7 @@ final class FrameGuard extends ChannelDuplexHandler {
       bytes.release();
     } else {
       ctx.fireChannelRead(bytes);
+      partialInput.resize(scan.incompleteBytes());
     }
   }
 

@@ -40,11 +40,19 @@ final class FrameScan {
   /** Of the header block that is being sent; -1 = none is. */
   private int block = -1;
 
+  /** The value of {@link #block} before the current frame. */
+  private int lastBlock;
+
   private int lastStream;
 
   FrameScan(FrameBudget budget, int maxBlock) {
     this.budget = budget;
     this.maxBlock = maxBlock;
+  }
+
+  /** Returns an upper bound of the bytes that the codec holds of an incomplete frame or head. */
+  int incompleteBytes() {
+    return skip > 0 ? Math.max(lastBlock, 0) + MAX_FRAME : Math.max(block, 0);
   }
 
   /** The stream that was opened last. */
@@ -84,6 +92,7 @@ final class FrameScan {
     int flags = fields.get();
     int stream = fields.getInt() & Integer.MAX_VALUE;
     skip = length;
+    lastBlock = block;
     if (length > MAX_FRAME) {
       return FrameFault.FRAME_SIZE;
     }

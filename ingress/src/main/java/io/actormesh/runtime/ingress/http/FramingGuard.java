@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -18,7 +19,10 @@ final class FramingGuard extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf held;
   private boolean refused;
 
-  FramingGuard(HttpServerContext context) {
+  private final BufferClaim memory;
+
+  FramingGuard(HttpServerContext context, BufferClaim memory) {
+    this.memory = memory;
     this.context = context;
   }
 
@@ -48,6 +52,7 @@ final class FramingGuard extends ChannelInboundHandlerAdapter {
       if (fault != null) {
         refuse(ctx, fault);
       }
+      memory.resize(held == null ? 0 : held.capacity());
     } finally {
       bytes.release();
     }
@@ -97,6 +102,7 @@ final class FramingGuard extends ChannelInboundHandlerAdapter {
   /** Another protocol begins. */
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
+    memory.close();
     ByteBuf rest = held;
     held = null;
     if (rest != null) {

@@ -3,14 +3,17 @@ package io.actormesh.runtime.ingress.http;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMessageDecoderResult;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
@@ -43,6 +46,21 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   /** What Netty's parser puts in the place of a request line that it cannot read. */
   private static final String UNREAD = "/bad-request";
 
+  /** High-water mark for the memory of pipelined requests. */
+  private static final int MAX_WAITING_BYTES = 128 * 1024;
+
+  /** The heap of a decoded head or body part, without its content. */
+  private static final long MESSAGE_OVERHEAD = 256;
+
+  /** Netty's decoder keeps a buffer as large as its longest line, so it is replaced above this. */
+  private static final int LARGE_HEAD_BYTES = 4096;
+
+  /** A head is held by the decoder, by Netty's request and by Pekko's. */
+  private static final int HEAD_COPIES = 3;
+
+  private final BufferClaim waitingMemory;
+  private final BufferClaim largeHead;
+  private @Nullable AutoReadInput input;
   private final HttpConnection connection;
   private final RequestReader reader;
   private final Deque<Object> waiting = new ArrayDeque<>(2);
@@ -68,6 +86,8 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
 
   Http1Requests(HttpConnection connection, InetSocketAddress client) {
     this.connection = connection;
+    this.waitingMemory = connection.newClaim();
+    this.largeHead = connection.newClaim();
     this.reader = new RequestReader(connection.context().secure(), client);
   }
 
@@ -82,11 +102,41 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
       ReferenceCountUtil.release(message);
     } else if (state == State.ANSWER) {
       waiting.add(message);
-      if (waiting.size() > MOST_WAITING) {
+      waitingMemory.add(size(message));
+      if (waiting.size() > MOST_WAITING || waitingMemory.size() > MAX_WAITING_BYTES) {
         var unused = context.channel().config().setAutoRead(false);
       }
     } else {
       take(message);
+    }
+  }
+
+  private static long size(Object message) {
+    if (message instanceof HttpRequest request) {
+      return MESSAGE_OVERHEAD + (long) HEAD_COPIES * headBytes(request);
+    }
+    return MESSAGE_OVERHEAD
+        + (message instanceof HttpContent part ? part.content().readableBytes() : 0);
+  }
+
+  private static int headBytes(HttpRequest request) {
+    return request.decoderResult() instanceof HttpMessageDecoderResult result
+        ? result.totalSize()
+        : 0;
+  }
+
+  private void countHead(int bytes) {
+    if (bytes > LARGE_HEAD_BYTES) {
+      largeHead.resize(Math.max(largeHead.size(), (long) HEAD_COPIES * bytes));
+    }
+  }
+
+  /** Frees the buffer that a large head has left in the decoder, if no request is being decoded. */
+  private void replaceDecoder() {
+    FramingGuard framing = context().pipeline().get(FramingGuard.class);
+    if (state == State.HEAD && framing != null && !framing.isWithinHead()) {
+      context().pipeline().replace(HttpRequestDecoder.class, null, connection.newRequestDecoder());
+      largeHead.resize(0);
     }
   }
 
@@ -120,22 +170,25 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     state = State.BODY;
     head = request;
     boolean expected = HttpUtil.is100ContinueExpected(request);
-    body =
-        new BodyReader(
-            context().executor(),
-            new AutoReadInput(context().channel()) {
-              @Override
-              public void asked() {
-                if (expected && answer != null && !answer.isBegun()) {
-                  Http1Response.goAhead(context());
-                }
-              }
-            });
+    countHead(headBytes(request));
+    input =
+        new AutoReadInput(context().channel(), connection.client().buffers()) {
+          @Override
+          public void asked() {
+            if (expected && answer != null && !answer.isBegun()) {
+              Http1Response.goAhead(context());
+            }
+          }
+        };
+    body = new BodyReader(context().executor(), input);
   }
 
   private void add(HttpContent content, BodyReader reading) {
     reading.add(content.content());
-    if (content instanceof LastHttpContent) {
+    if (content instanceof LastHttpContent last) {
+      if (!last.trailingHeaders().isEmpty()) {
+        countHead(connection.context().largestHead());
+      }
       state = State.ANSWER;
       reading.end();
       if (reading.isEmpty() && head != null && isUpgrade(head)) {
@@ -167,7 +220,8 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     try {
       var entity =
           reading.entity(
-              reader.contentType(request.headers().get(HttpHeaderNames.CONTENT_TYPE)),
+              reader.contentType(
+                  request.headers().get(HttpHeaderNames.CONTENT_TYPE), reading.isAbsent()),
               HttpUtil.getContentLength(request, -1L));
       response.answer(reader.read(request, entity, response.reader()));
     } catch (RefusedRequestException refused) {
@@ -247,12 +301,19 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   void answered(boolean last) {
     answer = null;
     body = null;
+    if (input != null) {
+      input.close();
+    }
     if (last) {
       end();
       LingeringClose.begin(context().channel());
       return;
     }
     state = State.HEAD;
+    if (largeHead.size() > 0) {
+      // Later, because the decoder may be on the stack.
+      context().executor().execute(this::replaceDecoder);
+    }
     if (!goingOn) {
       goOn();
     }
@@ -263,7 +324,9 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     goingOn = true;
     try {
       while (!waiting.isEmpty() && state != State.ANSWER && state != State.OVER) {
-        take(waiting.remove());
+        Object next = waiting.remove();
+        waitingMemory.add(-size(next));
+        take(next);
       }
       handOver();
     } finally {
@@ -281,6 +344,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     state = State.OVER;
     waiting.forEach(ReferenceCountUtil::release);
     waiting.clear();
+    waitingMemory.close();
   }
 
   /**

@@ -71,17 +71,19 @@ final class Http1Response implements ResponseOutput {
   }
 
   @Override
-  public void whole(HttpResponse response, byte[] body) {
+  public ChannelFuture whole(HttpResponse response, byte[] body) {
     HttpHeaders headers = headers(response, OptionalLong.of(body.length));
     boolean bodiless = isHead() || body.length == 0;
-    end(
+    ChannelFuture written =
         ctx.writeAndFlush(
             new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 ResponseHead.status(response),
                 bodiless ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body),
                 headers,
-                EmptyHttpHeaders.INSTANCE)));
+                EmptyHttpHeaders.INSTANCE));
+    end(written);
+    return written;
   }
 
   @Override
@@ -117,9 +119,9 @@ final class Http1Response implements ResponseOutput {
     end(ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
   }
 
-  /** The next request may begin as soon as little waits to be sent. */
+  /** The next request begins when the socket has taken the response, so at most one is unsent. */
   private void end(ChannelFuture written) {
-    if (!last && ctx.channel().isWritable()) {
+    if (!last && written.isSuccess()) {
       requests.answered(false);
     } else {
       written.addListener(
@@ -139,7 +141,7 @@ final class Http1Response implements ResponseOutput {
   @Override
   public void accept(HttpResponse response, WebSocketStreams streams) {
     if (request != null) {
-      WebSocketConnection.begin(ctx, request, response, streams, connection.context());
+      WebSocketConnection.begin(ctx, request, response, streams, connection);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -11,6 +12,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,14 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
 
   /** The stream of a request that has come by an upgrade. */
   static final int UPGRADED = 1;
+
+  /** The heap of an open stream, including a small response that waits for its window. */
+  private static final int STREAM_OVERHEAD = 2048;
+
+  private static final int FIELD_OVERHEAD = 64;
+
+  /** Counts the head and the unread part of the body until the stream is closed. */
+  private final BufferClaim memory;
 
   private final Http2Requests requests;
   private final HttpConnection connection;
@@ -54,6 +64,16 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     this.expected = head.contains("expect");
     this.body = new BodyReader(requests.context().executor(), this);
     this.answer = new ResponseWriter(connection, this);
+    this.memory = connection.newClaim();
+    memory.resize(size(head));
+  }
+
+  private static long size(Http2Headers head) {
+    long bytes = STREAM_OVERHEAD;
+    for (Map.Entry<CharSequence, CharSequence> field : head) {
+      bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD;
+    }
+    return bytes;
   }
 
   void add(ByteBuf data) {
@@ -76,12 +96,12 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     }
     head = null;
     if (body.isEnded() && here > 0) {
-      taken(here);
+      returnWindow(here);
     }
     try {
       var entity =
           body.entity(
-              reader.contentType(text(request.get("content-type"))),
+              reader.contentType(text(request.get("content-type")), body.isAbsent()),
               request.getLong("content-length", -1L));
       answer.answer(reader.read(request, entity, answer.reader()));
     } catch (RefusedRequestException refused) {
@@ -101,6 +121,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   /** The stream is over, be it that its client has reset it. */
   void closed() {
     open = false;
+    memory.close();
     body.truncate();
     answer.gone();
   }
@@ -114,11 +135,16 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
 
   @Override
   public void waiting(int bytes) {
-    // The client may send no more than its window.
+    memory.add(bytes);
   }
 
   @Override
   public void taken(int bytes) {
+    memory.add(-bytes);
+    returnWindow(bytes);
+  }
+
+  private void returnWindow(int bytes) {
     try {
       if (open && codec.connection().local().flowController().consumeBytes(stream, bytes)) {
         requests.flushSoon();
@@ -144,7 +170,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   }
 
   @Override
-  public void whole(HttpResponse response, byte[] bytes) {
+  public ChannelFuture whole(HttpResponse response, byte[] bytes) {
     Http2Headers headers =
         ResponseHead.http2(response, connection.context().dates(), OptionalLong.of(bytes.length));
     boolean bodiless = headOnly || bytes.length == 0;
@@ -156,6 +182,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
       data(Unpooled.wrappedBuffer(bytes), true, written);
     }
     stopReading(written);
+    return written;
   }
 
   @Override

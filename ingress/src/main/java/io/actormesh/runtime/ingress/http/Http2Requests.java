@@ -36,6 +36,10 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   /** Of all streams together: some that are read slowly must not hold up the others. */
   private static final int CONNECTION_WINDOW = 16 * WINDOW;
 
+  private static final int BUDGET_PARTS = 8;
+  private static final int RESET_WINDOW_SECONDS = 10;
+
+  private final int connectionWindow;
   private final HttpConnection connection;
   private final RequestReader reader;
   private final Http2ConnectionHandler codec;
@@ -51,6 +55,10 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   Http2Requests(HttpConnection connection, InetSocketAddress client) {
     this.connection = connection;
     this.reader = new RequestReader(connection.context().secure(), client);
+    int controlFrames = connection.context().frames().controlFrames();
+    // One fast upload must not be able to fill a small budget.
+    long share = connection.client().buffers().budget().limit() / BUDGET_PARTS;
+    this.connectionWindow = (int) Math.max(2 * WINDOW, Math.min(CONNECTION_WINDOW, share));
     this.codec =
         new Http2ConnectionHandlerBuilder()
             .server(true)
@@ -60,9 +68,10 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
                     .initialWindowSize(WINDOW)
                     .maxHeaderListSize(connection.context().largestHead()))
             .frameListener(new Frames())
-            // FrameGuard has limits for all control frames together.
-            .decoderEnforceMaxConsecutiveEmptyDataFrames(0)
-            .decoderEnforceMaxRstFramesPerWindow(0, 0)
+            // These are backstops: FrameGuard's budget for all control frames is normally lower.
+            .decoderEnforceMaxConsecutiveEmptyDataFrames(controlFrames)
+            .decoderEnforceMaxRstFramesPerWindow(
+                RESET_WINDOW_SECONDS * controlFrames, RESET_WINDOW_SECONDS)
             // HttpConnection cuts a connection whose streams do not end in time.
             .gracefulShutdownTimeoutMillis(-1)
             .build();
@@ -94,7 +103,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
         .flowController()
         .incrementWindowSize(
             codec.connection().connectionStream(),
-            CONNECTION_WINDOW - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+            connectionWindow - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
     codec.flush(context());
   }
 

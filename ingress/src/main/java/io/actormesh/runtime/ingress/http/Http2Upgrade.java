@@ -4,7 +4,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpServerUpgradeHandler;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -12,6 +13,9 @@ import io.netty.handler.codec.http2.Http2ServerUpgradeCodec;
 import io.netty.handler.codec.http2.HttpConversionUtil;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Upgrades a cleartext connection to HTTP/2 by a request without a body. An upgrade is an offer,
@@ -22,6 +26,8 @@ final class Http2Upgrade {
   private static final String H2C = "h2c";
   private static final int SETTING_BYTES = 6;
 
+  private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
+
   private Http2Upgrade() {}
 
   static boolean isOffered(HttpRequest request, HttpConnection connection) {
@@ -29,9 +35,30 @@ final class Http2Upgrade {
     return protocol != null
         && protocol.equalsIgnoreCase(H2C)
         && connection.context().http2()
+        && connection.context().h2cUpgrade()
         && !connection.context().secure()
+        && !isProxied(request, connection)
         && !connection.isLeaving()
         && areSettings(request.headers().getAll(Http2CodecUtil.HTTP_UPGRADE_SETTINGS_HEADER));
+  }
+
+  /**
+   * Returns whether a proxy has forwarded the request. After an upgrade the proxy would tunnel all
+   * further requests without applying its rules to them.
+   */
+  private static boolean isProxied(HttpRequest request, HttpConnection connection) {
+    boolean hostSeen = false;
+    for (Map.Entry<String, String> header : request.headers()) {
+      String name = header.getKey().toLowerCase(Locale.ROOT);
+      hostSeen |= name.equals("host");
+      // nginx writes the headers of proxy_set_header before its default Host. Clients do not.
+      if (PROXY_HEADERS.contains(name)
+          || name.startsWith("x-forwarded-")
+          || (name.equals("upgrade") && !hostSeen)) {
+        return true;
+      }
+    }
+    return connection.isFromTrustedProxy();
   }
 
   /**
@@ -55,13 +82,13 @@ final class Http2Upgrade {
    */
   static void answer(ChannelHandlerContext ctx, HttpConnection connection, HttpRequest request) {
     ChannelPipeline pipeline = ctx.pipeline();
-    HttpServerCodec codec = pipeline.get(HttpServerCodec.class);
     Http2Requests requests = connection.http2Requests();
     HttpServerUpgradeHandler handler =
         new HttpServerUpgradeHandler(
             last -> {
               pipeline.remove(FramingGuard.class);
-              codec.upgradeFrom(last);
+              pipeline.remove(HttpResponseEncoder.class);
+              pipeline.remove(HttpRequestDecoder.class);
               pipeline.remove(ctx.handler());
               pipeline.addBefore(last.name(), null, connection.frameGuard());
             },

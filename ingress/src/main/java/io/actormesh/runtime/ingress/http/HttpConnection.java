@@ -2,12 +2,14 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.ingress.connection.ClientConnection;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,15 +32,20 @@ final class HttpConnection implements ConnectionAdmission.Arrival {
   private final OpenConnections connections;
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private @Nullable FrameGuard frames;
+  private final InetSocketAddress peer;
+  private InetSocketAddress clientAddress;
   private boolean admitted;
 
   HttpConnection(
       HttpServerContext context,
       SocketChannel channel,
+      InetSocketAddress peer,
       ClientConnection client,
       OpenConnections connections) {
     this.context = context;
     this.channel = channel;
+    this.peer = peer;
+    this.clientAddress = peer;
     this.client = client;
     this.connections = connections;
     channel.pipeline().addLast(LAST, ConnectionEnd.INSTANCE);
@@ -81,33 +88,64 @@ final class HttpConnection implements ConnectionAdmission.Arrival {
 
   private void begin() {
     admitted = true;
-    if (context.tls() != null) {
-      SSLEngine engine = context.tls().get();
-      // Handshakes take milliseconds, for which other connections must not wait.
-      add(new SslHandler(engine, context.materializer().executionContext()));
-      add(new AlpnHandler(this, engine));
-    } else if (context.http2()) {
-      add(new PrefaceHandler(this));
-    } else {
-      addHttp1();
-    }
+    add(new ProxyProtocolHandler(this));
     AdmissionGate gate = channel.pipeline().get(AdmissionGate.class);
     if (gate != null) {
       channel.pipeline().remove(gate);
     }
   }
 
+  /** Returns whether the peer of the socket is a trusted proxy. */
+  boolean isFromTrustedProxy() {
+    return context.proxies().isTrusted(peer.getAddress());
+  }
+
+  /** Replaces the client's address with the one from a PROXY protocol header. */
+  void setClientAddress(InetSocketAddress address) {
+    clientAddress = address;
+  }
+
+  void rejectProxyHeader() {
+    context.proxyHeaders().reject(channel, peer.getAddress());
+  }
+
+  /** Adds the handlers for TLS or cleartext HTTP. */
+  void addProtocol() {
+    if (context.tls() != null) {
+      SSLEngine engine = context.tls().get();
+      // Handshakes take milliseconds, for which other connections must not wait.
+      add(new CountingSslHandler(engine, context.materializer().executionContext(), newClaim()));
+      add(new AlpnHandler(this, engine));
+    } else if (context.http2()) {
+      add(new PrefaceHandler(this));
+    } else {
+      addHttp1();
+    }
+  }
+
+  /** Returns a new claim on the connection's account in the budget for buffers. */
+  BufferClaim newClaim() {
+    return client.buffers().newClaim();
+  }
+
+  /**
+   * Does not use {@code HttpServerCodec}, which closes the connection at 129 pipelined requests.
+   */
   void addHttp1() {
+    add(new FramingGuard(context, newClaim()));
+    add(newRequestDecoder());
+    add(new HttpResponseEncoder());
+    add(new Http1Requests(this, clientAddress));
+  }
+
+  HttpRequestDecoder newRequestDecoder() {
+    // FramingGuard enforces the limits before the decoder sees a head.
     int unlimited = 2 * context.largestHead();
-    add(new FramingGuard(context));
-    add(
-        new HttpServerCodec(
-            // The guard before it has limits of its own.
-            new HttpDecoderConfig()
-                .setMaxInitialLineLength(unlimited)
-                .setMaxHeaderSize(unlimited)
-                .setMaxChunkSize(64 * 1024)));
-    add(new Http1Requests(this, channel.remoteAddress()));
+    return new HttpRequestDecoder(
+        new HttpDecoderConfig()
+            .setMaxInitialLineLength(unlimited)
+            .setMaxHeaderSize(unlimited)
+            .setMaxChunkSize(64 * 1024));
   }
 
   void addHttp2() {
@@ -118,11 +156,11 @@ final class HttpConnection implements ConnectionAdmission.Arrival {
   }
 
   Http2Requests http2Requests() {
-    return new Http2Requests(this, channel.remoteAddress());
+    return new Http2Requests(this, clientAddress);
   }
 
   FrameGuard frameGuard() {
-    FrameGuard guard = new FrameGuard(context.frames());
+    FrameGuard guard = new FrameGuard(context.frames(), newClaim());
     frames = guard;
     return guard;
   }
@@ -134,7 +172,7 @@ final class HttpConnection implements ConnectionAdmission.Arrival {
     }
   }
 
-  private void add(ChannelHandler handler) {
+  void add(ChannelHandler handler) {
     channel.pipeline().addBefore(LAST, null, handler);
   }
 

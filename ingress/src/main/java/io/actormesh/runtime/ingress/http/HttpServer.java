@@ -51,6 +51,7 @@ public final class HttpServer {
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             // Some clients close their side when they have asked, and wait for the answer.
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .handler(new AcceptLimiter(context.clients().max(), context.frames().ticker()))
             .childHandler(
                 new ChannelInitializer<SocketChannel>() {
                   @Override
@@ -84,7 +85,7 @@ public final class HttpServer {
       var unused = channel.close();
       return;
     }
-    HttpConnection connection = new HttpConnection(context, channel, client, connections);
+    HttpConnection connection = new HttpConnection(context, channel, address, client, connections);
     connections.add(connection);
     var unused = admission.enter(address.getAddress(), client, connection);
     connection.awaitAdmission();

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;
@@ -18,24 +19,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param handler answers requests; called on event loops, which it must not block
  * @param http2 whether HTTP/2 is spoken beside HTTP/1.1
+ * @param h2cUpgrade whether a cleartext connection may be upgraded to HTTP/2
  * @param tls a new engine for each connection; null = cleartext
  * @param timeout when a request is given up that is not answered
  * @param clients all connections, to end those that are idle
  * @param limits on the heads of requests
  * @param frames limits on HTTP/2 control frames
  * @param sockets limits on WebSockets
+ * @param proxies identifies trusted proxies
+ * @param proxyHeaders rejects the PROXY protocol from other peers
  * @param dates the header {@code Date} of responses
  * @param materializer runs the streams of bodies
  */
 public record HttpServerContext(
     Function<HttpRequest, CompletionStage<HttpResponse>> handler,
     boolean http2,
+    boolean h2cUpgrade,
     @Nullable Supplier<SSLEngine> tls,
     Duration timeout,
     ClientConnections clients,
     IngressSecurity.Limits limits,
     FrameLimits frames,
     WebSocketLimits sockets,
+    ClientAddresses proxies,
+    ProxyHeaderRejection proxyHeaders,
     DateHeader dates,
     Materializer materializer) {
 

@@ -44,6 +44,9 @@ final class RequestReader {
 
   private static final int LONGEST_KEPT = 256;
 
+  /** The longest DNS name and a port. */
+  private static final int MAX_HOST_LENGTH = 262;
+
   private final boolean secure;
   private final RemoteAddress address;
   private final HttpHeader[] kept = new HttpHeader[MOST_KEPT];
@@ -65,20 +68,27 @@ final class RequestReader {
    * The type of a request's body.
    *
    * @param text the header {@code Content-Type}, if there is one
+   * @param bodiless whether the request has no body, which makes the header irrelevant
    */
-  ContentType contentType(@Nullable String text) throws RefusedRequestException {
-    if (text == null) {
+  ContentType contentType(@Nullable String text, boolean bodiless) throws RefusedRequestException {
+    if (text == null || bodiless || text.isBlank()) {
       return ContentTypes.APPLICATION_OCTET_STREAM;
     }
-    if (!text.equals(typeText)) {
-      var parsed = org.apache.pekko.http.scaladsl.model.ContentType.parse(text);
-      if (parsed.isLeft()) {
-        throw new RefusedRequestException(400, "the Content-Type is none.");
-      }
-      type = (ContentType) parsed.toOption().get();
+    if (text.equals(typeText)) {
+      return type;
+    }
+    // No parameter affects how a body is read, and clients get their syntax wrong.
+    var parsed =
+        org.apache.pekko.http.scaladsl.model.ContentType.parse(text.split(";", 2)[0].strip());
+    if (parsed.isLeft()) {
+      throw new RefusedRequestException(400, "the Content-Type is not a media type.");
+    }
+    ContentType result = (ContentType) parsed.toOption().get();
+    if (text.length() <= LONGEST_KEPT) {
+      type = result;
       typeText = text;
     }
-    return type;
+    return result;
   }
 
   /** A request of HTTP/1.1 or 1.0. */
@@ -102,6 +112,7 @@ final class RequestReader {
       Http2Headers head, RequestEntity entity, RequestClient client)
       throws RefusedRequestException {
     HttpMethod method = method(head.method().toString());
+    joinCookies(head);
     CharSequence authority = head.authority() == null ? head.get("host") : head.authority();
     return request(
         method,
@@ -110,6 +121,13 @@ final class RequestReader {
         entity,
         HttpProtocols.HTTP$div2$u002E0(),
         client);
+  }
+
+  /** Browsers send each cookie as a field of its own (RFC 9113, 8.2.3). */
+  private static void joinCookies(Http2Headers head) {
+    if (head.contains(HttpHeaderNames.COOKIE)) {
+      head.set(HttpHeaderNames.COOKIE, String.join("; ", head.getAll(HttpHeaderNames.COOKIE)));
+    }
   }
 
   private org.apache.pekko.http.javadsl.model.HttpRequest request(
@@ -135,6 +153,10 @@ final class RequestReader {
   }
 
   private Uri uri(String target, String hostHeader) throws RefusedRequestException {
+    if (hostHeader.length() > MAX_HOST_LENGTH) {
+      throw new RefusedRequestException(
+          400, "the Host header is longer than " + MAX_HOST_LENGTH + " characters.");
+    }
     if (!hostHeader.equals(hostText)) {
       host = hostHeader.isEmpty() ? NO_HOST : parsed(hostHeader);
       hosts = seq(host);
@@ -206,7 +228,7 @@ final class RequestReader {
       return before;
     }
     HttpHeader made = (HttpHeader) RawHeader.create(name.toString(), value.toString());
-    if (place < MOST_KEPT && value.length() <= LONGEST_KEPT) {
+    if (place < MOST_KEPT && name.length() + value.length() <= LONGEST_KEPT) {
       kept[place] = made;
     }
     return made;

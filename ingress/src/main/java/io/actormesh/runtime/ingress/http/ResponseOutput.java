@@ -18,7 +18,7 @@ interface ResponseOutput {
   boolean isHead();
 
   /** Writes a response that is here as a whole. */
-  void whole(HttpResponse response, byte[] body);
+  ChannelFuture whole(HttpResponse response, byte[] body);
 
   /**
    * Begins a response that is made while it is sent.

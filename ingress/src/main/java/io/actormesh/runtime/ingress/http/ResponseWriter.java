@@ -6,6 +6,7 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -24,17 +25,24 @@ final class ResponseWriter {
   private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
   private static final String NO_REQUEST_ID = "none";
 
+  /** A smaller response is part of the fixed cost of its connection or HTTP/2 stream. */
+  private static final int UNCOUNTED_BYTES = 1024;
+
   private final HttpServerContext server;
   private final ClientConnection client;
-  private final RequestClient reader = new RequestClient();
+  private final RequestClient reader;
   private final ResponseOutput output;
   private @Nullable Future<?> timeout;
   private @Nullable BodySubscriber<ByteString> stream;
   private boolean begun;
 
+  /** The counted bytes of a response that is being streamed. */
+  private long retained;
+
   ResponseWriter(HttpConnection connection, ResponseOutput output) {
     this.server = connection.context();
     this.client = connection.client();
+    this.reader = new RequestClient(client.buffers());
     this.output = output;
   }
 
@@ -55,15 +63,34 @@ final class ResponseWriter {
       timeout =
           output.loop().schedule(this::giveUp, server.timeout().toMillis(), TimeUnit.MILLISECONDS);
     }
-    var unused =
-        response.whenComplete(
-            (answer, failure) -> {
-              if (output.loop().inEventLoop()) {
-                begin(answer, failure);
-              } else {
-                LoopTasks.run(output.loop(), () -> begin(answer, failure));
-              }
-            });
+    var unused = response.whenComplete(this::onResponse);
+  }
+
+  /** Counts the response on the thread that completes it, before it waits for the event loop. */
+  private void onResponse(@Nullable HttpResponse response, @Nullable Throwable failure) {
+    long bytes = response == null ? 0 : countedBytes(response);
+    if (bytes > 0) {
+      client.buffers().add(bytes);
+    }
+    HttpResponse kept = bytes > 0 && client.buffers().isClosed() ? null : response;
+    if (output.loop().inEventLoop()) {
+      begin(kept, failure, bytes);
+    } else {
+      LoopTasks.run(output.loop(), () -> begin(kept, failure, bytes));
+    }
+  }
+
+  private static long countedBytes(HttpResponse response) {
+    if (response.entity() instanceof HttpEntity.Strict whole) {
+      return whole.getData().size() > UNCOUNTED_BYTES ? whole.getData().size() : 0;
+    }
+    return response.getAttribute(RetainedBytes.KEY).map(RetainedBytes::bytes).orElse(0L);
+  }
+
+  private void release(long bytes) {
+    if (bytes > 0) {
+      client.buffers().add(-bytes);
+    }
   }
 
   /** Whether the response has been begun. */
@@ -82,25 +109,34 @@ final class ResponseWriter {
     if (stream != null) {
       stream.cancel();
     }
+    releaseRetained();
+  }
+
+  private void releaseRetained() {
+    release(retained);
+    retained = 0;
   }
 
   private void giveUp() {
     String detail = "The request was not answered within " + server.timeout().toMillis() + " ms.";
     begin(
         Responses.problem(
-            ProblemDetails.of(FailureCode.INTERNAL, detail).status(503), NO_REQUEST_ID),
-        null);
+            ProblemDetails.of(FailureCode.INTERNAL, detail).withUnknownOutcome(), NO_REQUEST_ID),
+        null,
+        0);
   }
 
-  private void begin(@Nullable HttpResponse response, @Nullable Throwable failure) {
+  private void begin(@Nullable HttpResponse response, @Nullable Throwable failure, long bytes) {
     if (begun) {
+      release(bytes);
       return;
     }
     begun = true;
     if (timeout != null) {
       timeout.cancel(false);
     }
-    if (!output.isOpen()) {
+    if (!output.isOpen() || client.buffers().isClosed()) {
+      release(bytes);
       ended(0);
       return;
     }
@@ -112,8 +148,12 @@ final class ResponseWriter {
     } else if (answer.entity() instanceof HttpEntity.Strict whole) {
       byte[] body = whole.getData().toArrayUnsafe();
       ended(body.length);
-      output.whole(answer, body);
+      ChannelFuture written = output.whole(answer, body);
+      if (bytes > 0) {
+        written.addListener(done -> release(bytes));
+      }
     } else {
+      retained = bytes;
       stream(answer);
     }
   }
@@ -127,13 +167,18 @@ final class ResponseWriter {
   private void stream(HttpResponse response) {
     output.begin(response, response.entity().getContentLengthOption());
     if (output.isHead()) {
+      releaseRetained();
       ended(0);
       output.finish();
       return;
     }
     BodySubscriber<ByteString> subscriber =
         new BodySubscriber<>(
-            1, bytes -> output.part(Unpooled.wrappedBuffer(bytes.toArrayUnsafe())), this::streamed);
+            1,
+            client.buffers(),
+            ByteString::size,
+            bytes -> output.part(Unpooled.wrappedBuffer(bytes.toArrayUnsafe())),
+            this::streamed);
     stream = subscriber;
     response
         .entity()
@@ -147,6 +192,7 @@ final class ResponseWriter {
 
   private void end(@Nullable Throwable failure) {
     stream = null;
+    releaseRetained();
     ended(0);
     if (failure == null) {
       output.finish();

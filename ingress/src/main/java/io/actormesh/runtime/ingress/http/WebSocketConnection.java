@@ -1,12 +1,16 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.ingress.http.WebSocketMessage.Kind;
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -14,14 +18,9 @@ import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
-import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
-import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
@@ -45,22 +44,43 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
   private final BodyPublisher<WebSocketMessage> incoming;
   private final BodySubscriber<String> outgoing;
   private final int maxMessage;
-  private final ByteArrayOutputStream text = new ByteArrayOutputStream(0);
+  private final WebSocketKeepAlive keepAlive;
+  private final BufferClaim partialMessage;
+  private ByteArrayOutputStream text = new ByteArrayOutputStream(0);
   private Kind kind = Kind.TEXT;
   private boolean closeSent;
 
-  private WebSocketConnection(ChannelHandlerContext ctx, int maxMessage) {
-    this.maxMessage = maxMessage;
+  private WebSocketConnection(
+      ChannelHandlerContext ctx, WebSocketLimits limits, BufferAccount account) {
+    this.maxMessage = limits.maxMessage();
+    this.keepAlive = new WebSocketKeepAlive(limits.pongTimeout());
+    this.partialMessage = account.newClaim();
     this.incoming =
         new BodyPublisher<>(
             ctx.executor(),
             message -> 64 + message.text().size(),
-            new AutoReadInput(ctx.channel()));
+            new AutoReadInput(ctx.channel(), account));
     this.outgoing =
         new BodySubscriber<>(
             WINDOW,
-            text -> ctx.channel().writeAndFlush(new TextWebSocketFrame(text)),
+            account,
+            String::length,
+            message -> write(ctx.channel(), message),
             failure -> LoopTasks.run(ctx.executor(), () -> ended(ctx.channel(), failure)));
+  }
+
+  private ChannelFuture write(Channel channel, String message) {
+    ChannelPromise written = channel.newPromise();
+    LoopTasks.run(
+        channel.eventLoop(),
+        () -> {
+          // A write that had to wait completes only if the client reads. Its pong may be far
+          // behind.
+          if (!channel.writeAndFlush(new TextWebSocketFrame(message), written).isDone()) {
+            written.addListener(done -> keepAlive.onSignOfLife());
+          }
+        });
+    return written;
   }
 
   /** Accepts a handshake, and hands the connection over to the streams. */
@@ -69,22 +89,19 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
       HttpRequest handshake,
       HttpResponse response,
       WebSocketStreams streams,
-      HttpServerContext server) {
-    int max = server.sockets().maxMessage();
-    WebSocketConnection connection = new WebSocketConnection(ctx, max);
+      HttpConnection http) {
+    HttpServerContext server = http.context();
+    WebSocketConnection connection =
+        new WebSocketConnection(ctx, server.sockets(), http.client().buffers());
     long ping = server.sockets().pingInterval().toMillis();
     ctx.pipeline().remove(FramingGuard.class);
     ctx.pipeline()
         .addAfter(ctx.name(), "messages", connection)
-        .addAfter(ctx.name(), "idle", new IdleStateHandler(0, ping, 0, TimeUnit.MILLISECONDS));
+        .addAfter(ctx.name(), "keep-alive", connection.keepAlive)
+        .addAfter(ctx.name(), "idle", new IdleStateHandler(ping, ping, 0, TimeUnit.MILLISECONDS));
     ctx.pipeline().remove(ctx.handler());
-    WebSocketDecoderConfig config =
-        WebSocketDecoderConfig.newBuilder()
-            .maxFramePayloadLength(max)
-            .closeOnProtocolViolation(false)
-            .build();
     var unusedHandshake =
-        new WebSocketServerHandshaker13("", null, config)
+        new WebSocketHandshaker(server.sockets().maxMessage(), http.newClaim())
             .handshake(
                 ctx.channel(),
                 new DefaultFullHttpRequest(
@@ -103,12 +120,9 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     try {
-      if (message instanceof PingWebSocketFrame ping) {
-        var unused = ctx.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-      } else if (message instanceof CloseWebSocketFrame close) {
+      if (message instanceof CloseWebSocketFrame close) {
         closed(ctx, close);
-      } else if (message instanceof WebSocketFrame frame
-          && !(message instanceof PongWebSocketFrame)) {
+      } else if (message instanceof WebSocketFrame frame) {
         add(frame);
       }
     } finally {
@@ -118,7 +132,6 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
 
   private void add(WebSocketFrame frame) {
     if (!(frame instanceof ContinuationWebSocketFrame)) {
-      text.reset();
       kind = frame instanceof BinaryWebSocketFrame ? Kind.BINARY : Kind.TEXT;
     }
     ByteBuf part = frame.content();
@@ -134,14 +147,16 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
           kind == Kind.TEXT
               ? new WebSocketMessage(kind, ByteString.fromArrayUnsafe(text.toByteArray()))
               : WebSocketMessage.of(kind));
-      text.reset();
+      text = new ByteArrayOutputStream(0);
     }
+    // The stream doubles its capacity as it grows.
+    partialMessage.resize(2L * text.size());
   }
 
   /** Told at once, as the rest of the message may never come. */
   private void tooLarge() {
     kind = Kind.TOO_LARGE;
-    text.reset();
+    text = new ByteArrayOutputStream(0);
     incoming.publish(WebSocketMessage.of(kind));
   }
 
@@ -162,21 +177,17 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
       return;
     }
     closeSent = true;
-    WebSocketCloseStatus status =
-        failure == null
-            ? WebSocketCloseStatus.NORMAL_CLOSURE
-            : WebSocketCloseStatus.INTERNAL_SERVER_ERROR;
-    var unused = channel.writeAndFlush(new CloseWebSocketFrame(status));
+    var unused = channel.writeAndFlush(new CloseWebSocketFrame(closeStatus(failure)));
     LingeringClose.closeIn(channel, PATIENCE_SECONDS);
   }
 
-  @Override
-  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-    if (event instanceof IdleStateEvent) {
-      var unused = ctx.writeAndFlush(new PingWebSocketFrame());
-    } else {
-      ctx.fireUserEventTriggered(event);
+  private static WebSocketCloseStatus closeStatus(@Nullable Throwable failure) {
+    if (failure instanceof WebSocketCloseException close) {
+      return WebSocketCloseStatus.valueOf(close.code());
     }
+    return failure == null
+        ? WebSocketCloseStatus.NORMAL_CLOSURE
+        : WebSocketCloseStatus.INTERNAL_SERVER_ERROR;
   }
 
   @Override

@@ -7,5 +7,6 @@ import java.time.Duration;
  *
  * @param maxMessage bytes of a message
  * @param pingInterval how long nothing may be sent before the client is pinged
+ * @param pongTimeout how long a pinged client may stay silent
  */
-public record WebSocketLimits(int maxMessage, Duration pingInterval) {}
+public record WebSocketLimits(int maxMessage, Duration pingInterval, Duration pongTimeout) {}

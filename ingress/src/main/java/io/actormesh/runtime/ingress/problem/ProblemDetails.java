@@ -8,6 +8,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.openapi.RetryStatuses;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -40,9 +41,6 @@ public record ProblemDetails(
     @Nullable Duration retryAfter,
     @Nullable String allow,
     @Nullable LimitReached limit) {
-
-  /** The status of a write that failed and may have been committed: Insufficient Storage. */
-  public static final int WRITE_FAILED = 507;
 
   /** A problem of the ingress itself: nothing was called. */
   public static ProblemDetails of(FailureCode code, String detail) {
@@ -104,19 +102,13 @@ public record ProblemDetails(
   }
 
   /**
-   * Returns this problem without the statuses and the header that ask a client to repeat the
-   * request, if the request may have had an effect.
+   * Returns this problem with the status {@link RetryStatuses#UNKNOWN_OUTCOME} and no retry hint.
    */
-  public ProblemDetails withoutRetryInvitation() {
-    if (started == Started.NO) {
-      return this;
-    }
+  public ProblemDetails withUnknownOutcome() {
     return with(
         parts -> {
           parts.retryAfter = null;
-          if (status == 503 || status == 429) {
-            parts.status = code == FailureCode.STATE_UNAVAILABLE ? WRITE_FAILED : 500;
-          }
+          parts.status = RetryStatuses.UNKNOWN_OUTCOME;
         });
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.problem;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.actormesh.runtime.openapi.RetryStatuses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,8 @@ public final class Responses {
 
   private static StatusCode status(int code) {
     Optional<StatusCode> known = StatusCodes.lookup(code);
-    return known.orElseGet(() -> StatusCodes.custom(code, "Client Closed Request", ""));
+    String reason =
+        code == RetryStatuses.UNKNOWN_OUTCOME ? "Unknown Outcome" : "Client Closed Request";
+    return known.orElseGet(() -> StatusCodes.custom(code, reason, ""));
   }
 }

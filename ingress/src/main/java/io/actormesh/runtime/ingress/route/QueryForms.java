@@ -10,12 +10,6 @@ import java.util.regex.Pattern;
 /** Parses the common forms of query strings. Plain text work. */
 public final class QueryForms {
 
-  /** What advertisers and mail programs add to links; no service has to know of it. */
-  private static final Pattern TRACKING =
-      Pattern.compile(
-          "utm_\\w+|_g[al]|[gdf]clid|fbclid|[gw]braid|msclkid|yclid|ttclid|twclid|li_fat_id|igshid"
-              + "|mc_[ce]id|mtm_\\w+|pk_\\w+|hsa_\\w+|_hs(enc|mi)|mkt_tok|vero_id");
-
   /** Lists as axios, jQuery and PHP write them: {@code tags[]=a} or {@code tags[0]=a}. */
   private static final Pattern INDEX = Pattern.compile("\\[\\d*]$");
 
@@ -26,22 +20,30 @@ public final class QueryForms {
   private QueryForms() {}
 
   /**
-   * The parameters by the names that a route has for them, without those that only track visitors.
+   * The parameters by the names that a route has for them, without the ignored ones.
    *
    * @param query the route's names
+   * @param ignored names to leave out unless the route has them; a trailing * matches any text
    */
   public static Map<String, List<String>> read(
-      Map<String, List<String>> parameters, Set<String> query) {
+      Map<String, List<String>> parameters, Set<String> query, List<String> ignored) {
     Map<String, List<String>> read = new LinkedHashMap<>();
     parameters.forEach(
         (name, values) -> {
           String own = own(name, query);
-          if (query.contains(own) || !TRACKING.matcher(name).matches()) {
+          if (query.contains(own)
+              || ignored.stream().noneMatch(pattern -> matches(pattern, name))) {
             List<String> all = read.computeIfAbsent(own, first -> new ArrayList<>());
             values.forEach(value -> all.add(withPlus(value)));
           }
         });
     return read;
+  }
+
+  private static boolean matches(String pattern, String name) {
+    return pattern.endsWith("*")
+        ? name.regionMatches(0, pattern, 0, pattern.length() - 1)
+        : name.equals(pattern);
   }
 
   private static String own(String name, Set<String> query) {

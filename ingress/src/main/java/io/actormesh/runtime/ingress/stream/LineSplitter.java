@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class LineSplitter {
 
   private static final byte[] NOTHING = {};
+  private static final int MAX_REUSED_BYTES = 4096;
 
   private final int limit;
-  private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+  private ByteArrayOutputStream begun = new ByteArrayOutputStream();
   private byte[] piece = NOTHING;
   private int position;
   private long number;
@@ -48,8 +49,14 @@ final class LineSplitter {
       }
     }
     take(piece.length);
-    position = piece.length;
+    piece = NOTHING;
+    position = 0;
     return null;
+  }
+
+  /** Returns an upper bound of the memory that the splitter holds. */
+  long bufferedBytes() {
+    return piece.length + 2L * begun.size();
   }
 
   /** The line that is not ended, when nothing more comes; null if there is none. */
@@ -74,7 +81,11 @@ final class LineSplitter {
   private byte[] line() throws TooLongException {
     number++;
     byte[] line = begun.toByteArray();
-    begun.reset();
+    if (line.length > MAX_REUSED_BYTES) {
+      begun = new ByteArrayOutputStream();
+    } else {
+      begun.reset();
+    }
     boolean carriage = line.length > 0 && line[line.length - 1] == '\r';
     byte[] whole = carriage ? java.util.Arrays.copyOf(line, line.length - 1) : line;
     if (whole.length > limit) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.stream;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.memory.BufferClaim;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
@@ -40,6 +41,7 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
   private final FlowShape<ByteString, Object> shape = FlowShape.of(in, out);
   private final Line line;
   private final CompletableFuture<Object> broken;
+  private final BufferClaim memory;
   private final int maxElement;
   private final long maxDropped;
   private final Duration dropTime;
@@ -48,6 +50,7 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
    * Reads lines.
    *
    * @param broken fails with the problem that the client is to be told when its stream is
+   * @param memory receives the size of the buffered input
    * @param maxElement the longest line
    * @param maxDropped how many bytes are dropped
    * @param dropTime how long they are dropped
@@ -55,11 +58,13 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
   public NdjsonElements(
       Line line,
       CompletableFuture<Object> broken,
+      BufferClaim memory,
       int maxElement,
       long maxDropped,
       Duration dropTime) {
     this.line = line;
     this.broken = broken;
+    this.memory = memory;
     this.maxElement = maxElement;
     this.maxDropped = maxDropped;
     this.dropTime = dropTime;
@@ -94,6 +99,7 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
 
     @Override
     public void postStop() {
+      memory.close();
       if (!whole && !dropping) {
         broken.completeExceptionally(gone());
       }
@@ -102,6 +108,8 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
     private void advance() {
       try {
         byte[] next = nextLine();
+        // The last element may still wait for the service.
+        memory.resize(lines.bufferedBytes() + (next == null ? 0 : next.length));
         if (next != null) {
           push(out, line.read(next, lines.number()));
         } else if (whole) {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.stream;
 import io.actormesh.runtime.client.CallerBytes;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,8 @@ public final class OpenStream {
   private final RouteObserver observer;
   private final @Nullable RequestClient client;
   private final @Nullable CallerBytes bytes;
+  private final Runnable onEnd;
+  private volatile int closeCode = WebSocketCloseException.INTERNAL_ERROR;
   private final AtomicBoolean claimed = new AtomicBoolean();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final AtomicReference<@Nullable Cut> cut = new AtomicReference<>();
@@ -45,12 +48,15 @@ public final class OpenStream {
   /**
    * @param client that is to read it, if that is known
    * @param bytes what its client may exchange, if that has a limit
+   * @param onEnd runs once when the stream has ended
    */
   OpenStream(
       OpenStreams streams,
       RouteObserver observer,
       @Nullable RequestClient client,
-      @Nullable CallerBytes bytes) {
+      @Nullable CallerBytes bytes,
+      Runnable onEnd) {
+    this.onEnd = onEnd;
     this.streams = streams;
     this.observer = observer;
     this.client = client;
@@ -87,6 +93,17 @@ public final class OpenStream {
         by.cut(mine);
       }
     }
+  }
+
+  /** Ends a WebSocket stream because of a message that the client sent. */
+  void reject(ProblemDetails problem, int webSocketCloseCode) {
+    closeCode = webSocketCloseCode;
+    cut(StreamEnd.INVALID, problem);
+  }
+
+  /** Returns the WebSocket close code for a stream that did not complete. */
+  int closeCode() {
+    return closeCode;
   }
 
   /** How the stream was cut; null if it was not. */
@@ -150,6 +167,7 @@ public final class OpenStream {
   void end(StreamEnd how) {
     if (ended.compareAndSet(false, true)) {
       cutter.set(null);
+      onEnd.run();
       streams.ended(this);
       observer.streamEnd(how);
     }

@@ -56,7 +56,8 @@ public final class OpenStreams {
             this,
             observer,
             exchange.request.getAttribute(RequestClient.KEY).orElse(null),
-            exchange.bytes);
+            exchange.bytes,
+            exchange.retainBodyMemory());
     streams.add(stream);
     observer.streamBegin();
     if (left) {

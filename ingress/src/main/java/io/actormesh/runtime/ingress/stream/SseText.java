@@ -55,6 +55,11 @@ final class SseText implements StreamText {
 
   @Override
   public void failure(ProblemDetails problem, ByteArrayOutputStream out) {
+    writeFailure(problem, requestId, retry, out);
+  }
+
+  static void writeFailure(
+      ProblemDetails problem, String requestId, Duration retry, ByteArrayOutputStream out) {
     line("event: ", "error", out);
     Duration hint = problem.retryAfter();
     line("retry: ", Long.toString((hint == null ? retry : hint).toMillis()), out);

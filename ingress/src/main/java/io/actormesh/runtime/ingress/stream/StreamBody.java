@@ -74,7 +74,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
 
   private final class Writing extends TimerGraphStageLogic {
 
-    private final ByteArrayOutputStream chunk = new ByteArrayOutputStream(512);
+    private ByteArrayOutputStream chunk = new ByteArrayOutputStream(512);
     private final StreamIdleTimer pace = new StreamIdleTimer(settings, settings.heartbeat());
     private final AsyncCallback<Done> flush = createAsyncCallback(done -> flushSoon());
     private int room = FIRST_CHUNK;
@@ -158,7 +158,12 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
       if (chunk.size() >= room) {
         room = Math.min(CHUNK, 2 * room);
       }
-      chunk.reset();
+      if (chunk.size() > 2 * CHUNK) {
+        // A reset would keep the capacity of one large element for the life of the stream.
+        chunk = new ByteArrayOutputStream(CHUNK);
+      } else {
+        chunk.reset();
+      }
       pace.wrote(ticker.nowNanos());
       open.sent(elements);
       elements = 0;

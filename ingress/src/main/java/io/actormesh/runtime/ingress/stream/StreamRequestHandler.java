@@ -155,7 +155,7 @@ public final class StreamRequestHandler {
       @Nullable Object reply,
       @Nullable Throwable failure) {
     HttpResponse response = answered(exchange, begun, reply, failure);
-    if (exchange.answer == null || response.status().isFailure()) {
+    if (exchange.answer == null || exchange.hasFailed(response)) {
       upload.over();
       begun.end(StreamEnd.COMPLETED);
     }
@@ -168,7 +168,7 @@ public final class StreamRequestHandler {
       @Nullable Object reply,
       @Nullable Throwable failure) {
     HttpResponse response = answers.finish(exchange, reply, failure);
-    if (response.status().isFailure()) {
+    if (exchange.hasFailed(response)) {
       OpenStream.Cut cut = begun.cutSoFar();
       begun.end(cut == null ? StreamEnd.REFUSED : cut.end());
     }

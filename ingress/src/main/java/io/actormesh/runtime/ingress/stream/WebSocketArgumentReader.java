@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.stream;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.http.WebSocketMessage;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -97,7 +98,7 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
           push(out, element.read(message.text().toArrayUnsafe(), number));
         }
       } catch (InvalidRequestException invalid) {
-        refuse(invalid);
+        refuse(invalid, closeCode(message));
       }
     }
 
@@ -135,9 +136,20 @@ final class WebSocketArgumentReader extends GraphStage<FlowShape<WebSocketMessag
       pull(in);
     }
 
-    private void refuse(InvalidRequestException invalid) {
+    private int closeCode(WebSocketMessage rejected) {
+      return switch (rejected.kind()) {
+        case TOO_LARGE -> WebSocketCloseException.MESSAGE_TOO_BIG;
+        case BINARY -> WebSocketCloseException.UNSUPPORTED_DATA;
+        case TEXT ->
+            whole
+                ? WebSocketCloseException.UNSUPPORTED_DATA
+                : WebSocketCloseException.INVALID_PAYLOAD;
+      };
+    }
+
+    private void refuse(InvalidRequestException invalid, int closeCode) {
       // First, so that the failure which follows of it is not what the client is told.
-      open.cut(StreamEnd.INVALID, invalid.problem());
+      open.reject(invalid.problem(), closeCode);
       dropping = true;
       if (!isClosed(out)) {
         fail(out, new ClientStreamException("the client's stream: " + invalid.problem().detail()));

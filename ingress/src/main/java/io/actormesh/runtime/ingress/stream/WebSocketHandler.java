@@ -30,6 +30,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -92,6 +93,8 @@ public final class WebSocketHandler {
     HttpRequest request = exchange.request;
     cors.requireAllowedOrigin(request, addresses);
     checkHandshake(exchange);
+    WebSocketProtocols.select(request)
+        .ifPresent(name -> exchange.answerWith(RawHeader.create(WebSocketProtocols.HEADER, name)));
     // A handshake has no body, so that all comes from path and query, whatever the route's method.
     Set<String> query =
         Set.copyOf(RouteBinding.query(RouteMethod.GET, route.template(), route.operation()));

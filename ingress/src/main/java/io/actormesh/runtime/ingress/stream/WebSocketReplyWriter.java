@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.stream;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a stream as WebSocket messages. Completes for a close with 1000, fails for one with 1011.
+ * Writes a stream as WebSocket messages. Completes for close code 1000 and fails for any other.
  * Holds nothing, so that a client that does not read stops the producer.
  */
 final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
@@ -99,7 +100,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
     @Override
     public void onTimer(Object key) {
       if (key == Timer.LINGERED) {
-        failStage(new TruncatedResponseException());
+        failStage(new WebSocketCloseException(open.closeCode()));
       } else if (!isAvailable(out) && pace.isStalled(ticker.nowNanos())) {
         ending = StreamEnd.STALLED;
         failStage(new TruncatedResponseException());

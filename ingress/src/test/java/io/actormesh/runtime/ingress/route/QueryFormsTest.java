@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.ingress.IngressFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QueryFormsTest {
 
   private static Map<String, List<String>> read(String query) {
-    return QueryForms.read(PathText.query(query), Set.of("tags", "until", "gclid"));
+    return QueryForms.read(
+        PathText.query(query),
+        Set.of("tags", "until", "gclid"),
+        IngressFixture.HTTP.ignoredQueryParameters());
   }
 
   @ParameterizedTest

@@ -284,7 +284,7 @@ class RequestBodyStreamTest {
           ingress.ingress.terminate(Duration.ofSeconds(4)).toCompletableFuture();
 
       assertThat(connection.response())
-          .startsWith("HTTP/1.1 500 ")
+          .startsWith("HTTP/1.1 520 ")
           .contains("MESH-DRAINING", "\"started\":\"maybe\"");
       stopped.get(20, SECONDS);
     }

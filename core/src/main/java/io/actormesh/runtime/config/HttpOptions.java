@@ -1,0 +1,49 @@
+package io.actormesh.runtime.config;
+
+import java.util.List;
+
+/**
+ * The settings that determine how the ingress interprets requests and writes responses.
+ *
+ * @param compression whether large responses are compressed for clients that accept it
+ * @param h2cUpgrade whether a cleartext HTTP/1.1 connection may be upgraded to HTTP/2
+ * @param ignoredQueryParameters the names of query parameters that routes ignore; a trailing {@code
+ *     *} matches any text
+ * @param unknownOutcome the services whose failures after the start of a call get status 520
+ */
+public record HttpOptions(
+    boolean compression,
+    boolean h2cUpgrade,
+    List<String> ignoredQueryParameters,
+    UnknownOutcomeScope unknownOutcome) {
+
+  private static final TextRule PARAMETER =
+      TextRule.of(
+          "the name of a query parameter, optionally ending in *", "[^*\\p{Cntrl}]{1,128}\\*?|\\*");
+
+  /** The values of {@code ingress.unknown-outcome-status}. */
+  public enum UnknownOutcomeScope {
+    /** Keyed and singleton services. */
+    STATEFUL,
+    /** All services. */
+    ALL,
+    /** No service, except where the standard status would be 503 or 429. */
+    NONE
+  }
+
+  public HttpOptions {
+    ignoredQueryParameters = List.copyOf(ignoredQueryParameters);
+  }
+
+  /**
+   * Reads the section {@code ingress}. The {@code prod} profile never upgrades, because a proxy
+   * that forwards the upgrade cannot always be recognized.
+   */
+  static HttpOptions read(StrictConfig ingress, boolean prod) {
+    return new HttpOptions(
+        ingress.flag("compression"),
+        !prod,
+        ingress.texts("ignored-query-parameters", PARAMETER),
+        ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class));
+  }
+}

@@ -1,0 +1,19 @@
+package io.actormesh.runtime.config;
+
+import com.typesafe.config.Config;
+import java.util.Map;
+
+/**
+ * The settings of a node, and the configuration that they were read from.
+ *
+ * @param config the configuration with each validated value in HOCON's standard spelling. Code that
+ *     reads a key from it gets the value that was validated, however the user wrote it
+ */
+public record LoadedSettings(NodeSettings settings, Config config) {
+
+  /** Reads the settings. The result must not be used if an error was added to the findings. */
+  public static LoadedSettings load(
+      Config config, Map<String, String> environment, Findings findings) {
+    return NodeSettingsReader.read(config, environment, findings);
+  }
+}

@@ -1,0 +1,126 @@
+package io.actormesh.runtime.link;
+
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.TraceContext;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The header of a local call that has been refused, without its message. An expired call stays in
+ * its instance's queue until its turn comes, and must not keep a large message in memory that long.
+ */
+final class RefusedCall extends OutboundCall {
+
+  private final OperationKey key;
+  private final int instance;
+  private final long deadlineNanos;
+  private final int attempt;
+  private final Priority priority;
+  private final String caller;
+  private final @Nullable TraceContext trace;
+  private final @Nullable String identity;
+  private final int client;
+  private final int messageBytes;
+
+  RefusedCall(OutboundCall call) {
+    this.key = call.key();
+    this.instance = call.instance();
+    this.deadlineNanos = call.deadlineNanos();
+    this.attempt = call.attempt();
+    this.priority = call.priority();
+    this.caller = call.caller();
+    this.trace = call.trace();
+    this.identity = call.identity();
+    this.client = call.client();
+    this.messageBytes = call.messageBytes();
+  }
+
+  @Override
+  public OperationKey key() {
+    return key;
+  }
+
+  @Override
+  public int instance() {
+    return instance;
+  }
+
+  @Override
+  public long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  @Override
+  public int attempt() {
+    return attempt;
+  }
+
+  @Override
+  public Priority priority() {
+    return priority;
+  }
+
+  @Override
+  public String caller() {
+    return caller;
+  }
+
+  @Override
+  public @Nullable TraceContext trace() {
+    return trace;
+  }
+
+  @Override
+  public @Nullable String identity() {
+    return identity;
+  }
+
+  @Override
+  public int client() {
+    return client;
+  }
+
+  @Override
+  public int messageBytes() {
+    return messageBytes;
+  }
+
+  @Override
+  public ByteBuf takePayload() {
+    throw ended();
+  }
+
+  @Override
+  public Object localMessage() {
+    throw ended();
+  }
+
+  @Override
+  protected void onReply(ByteBuf payload, boolean error, LoadReport load) {
+    throw ended();
+  }
+
+  @Override
+  protected void onLocalReply(Object reply, boolean error, LoadReport load) {
+    throw ended();
+  }
+
+  @Override
+  protected void onAccepted(LoadReport load) {
+    throw ended();
+  }
+
+  @Override
+  protected void onRefused(Refusal refusal, LoadReport load) {
+    throw ended();
+  }
+
+  @Override
+  protected void onFailed(LinkFailure failure, boolean mayHaveRun, String detail) {
+    throw ended();
+  }
+
+  private static IllegalStateException ended() {
+    return new IllegalStateException("the call has already been refused");
+  }
+}

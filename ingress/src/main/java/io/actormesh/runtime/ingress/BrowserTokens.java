@@ -1,0 +1,73 @@
+package io.actormesh.runtime.ingress;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.route.PathText;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.stream.WebSocketProtocols;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+
+/**
+ * Reads the token of an {@code EventSource} or {@code WebSocket}, which cannot set headers. All
+ * sources apply only to GET requests for streams. Immutable.
+ */
+final class BrowserTokens {
+
+  private final IngressSecurity.BrowserTokens settings;
+  private final Cors cors;
+  private final ClientAddresses proxies;
+
+  BrowserTokens(IngressSecurity security) {
+    this.settings = security.auth().browser();
+    this.cors = new Cors(security.cors());
+    this.proxies = new ClientAddresses(security.trustedProxies());
+  }
+
+  /** Returns the token from the subprotocol, the query or the cookie, in this order. */
+  Optional<String> find(RequestExchange exchange, Route<?> route) {
+    HttpRequest request = exchange.request;
+    if (!route.streams() || request.method() != HttpMethods.GET) {
+      return Optional.empty();
+    }
+    return fromSubprotocol(exchange)
+        .or(() -> fromQuery(request))
+        .or(() -> fromCookie(request).filter(token -> cors.mayUseCookies(request, proxies)));
+  }
+
+  /** Returns whether the request has the cookie, but comes from a page that may not use it. */
+  boolean hasCrossSiteCookie(HttpRequest request) {
+    return fromCookie(request).isPresent() && !cors.mayUseCookies(request, proxies);
+  }
+
+  private Optional<String> fromSubprotocol(RequestExchange exchange) {
+    return settings.subprotocol() && exchange.head.webSocket()
+        ? WebSocketProtocols.token(exchange.request)
+        : Optional.empty();
+  }
+
+  private Optional<String> fromQuery(HttpRequest request) {
+    if (settings.queryParameter().isEmpty()) {
+      return Optional.empty();
+    }
+    return PathText.query(request.getUri().rawQueryString().orElse(""))
+        .getOrDefault(settings.queryParameter().get(), List.of())
+        .stream()
+        .findFirst();
+  }
+
+  private Optional<String> fromCookie(HttpRequest request) {
+    if (settings.cookie().isEmpty()) {
+      return Optional.empty();
+    }
+    String prefix = settings.cookie().get() + "=";
+    return request.getHeader("Cookie").stream()
+        .flatMap(header -> Arrays.stream(header.value().split(";", -1)))
+        .map(String::strip)
+        .filter(cookie -> cookie.startsWith(prefix) && cookie.length() > prefix.length())
+        .map(cookie -> cookie.substring(prefix.length()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,139 @@
+package io.actormesh.runtime.ingress.auth;
+
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWKMatcher;
+import com.nimbusds.jose.jwk.JWKSelector;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
+import com.nimbusds.jose.jwk.source.JWKSetSource;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.jwk.source.URLBasedJWKSetSource;
+import com.nimbusds.jose.proc.SecurityContext;
+import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The issuer's signing keys. Nimbus downloads and caches them and limits the rate of downloads. Its
+ * API blocks, so it runs on an executor, and event loops read the last valid key set. Thread-safe.
+ */
+final class SigningKeys {
+
+  static final String SECTION = "actormesh.ingress.auth.jwt";
+
+  private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
+  private static final JWKSelector ANY_KEY = new JWKSelector(new JWKMatcher.Builder().build());
+
+  /** Nimbus downloads the set again when no cached key matches. */
+  private static final JWKSelector NO_KEY =
+      new JWKSelector(new JWKMatcher.Builder().keySize(1).build());
+
+  private final Jwt settings;
+  private final Executor blocking;
+  private final JWKSource<SecurityContext> source;
+  private volatile @Nullable Jwks current;
+  private volatile @Nullable String failure;
+  private CompletableFuture<Boolean> download = CompletableFuture.completedFuture(true);
+
+  SigningKeys(Jwt settings, InstantSource clock, Executor blocking) throws MalformedURLException {
+    this.settings = settings;
+    this.blocking = blocking;
+    long timeToLive = settings.refresh().toMillis();
+    JWKSetSource<SecurityContext> url =
+        new URLBasedJWKSetSource<>(settings.keys().toURL(), new JwksRetriever(settings, clock));
+    this.source =
+        JWKSourceBuilder.create(new Publishing(url))
+            .cache(timeToLive, Math.min(timeToLive, settings.timeout().toMillis()))
+            .refreshAheadCache(false)
+            .rateLimited(Math.min(settings.cooldown().toMillis(), timeToLive - 1))
+            .build();
+  }
+
+  /** Returns the last valid key set, or null if there has never been one. */
+  @Nullable Jwks current() {
+    return current;
+  }
+
+  /** Returns a warning if the last download failed. */
+  Optional<String> warning() {
+    String effect =
+        current == null ? "tokens are answered with 503" : "the last valid one stays in use";
+    return Optional.ofNullable(failure)
+        .map(
+            why ->
+                "The key set at " + settings.keys() + " is unavailable, so " + effect + ": " + why);
+  }
+
+  /** Downloads the keys if the cached ones have expired or the last download failed. Blocks. */
+  void refresh() {
+    var unused = query(failure == null ? ANY_KEY : NO_KEY);
+  }
+
+  /**
+   * Downloads the keys unless the rate limit forbids it. Concurrent callers share one download.
+   *
+   * @return a stage that completes normally, at the latest after the timeout
+   */
+  synchronized CompletionStage<Boolean> reload() {
+    if (download.isDone()) {
+      download =
+          CompletableFuture.supplyAsync(() -> query(current == null ? ANY_KEY : NO_KEY), blocking);
+    }
+    return download
+        .copy()
+        .completeOnTimeout(false, settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private boolean query(JWKSelector selector) {
+    try {
+      source.get(selector, null);
+      return true;
+    } catch (KeySourceException | RuntimeException failedOrRateLimited) {
+      return false;
+    }
+  }
+
+  /** Validates each download before Nimbus caches it, and publishes the result. */
+  private final class Publishing implements JWKSetSource<SecurityContext> {
+
+    private final JWKSetSource<SecurityContext> url;
+
+    Publishing(JWKSetSource<SecurityContext> url) {
+      this.url = url;
+    }
+
+    @Override
+    public JWKSet getJWKSet(
+        JWKSetCacheRefreshEvaluator evaluator, long nowMillis, SecurityContext context)
+        throws KeySourceException {
+      try {
+        JWKSet downloaded = url.getJWKSet(evaluator, nowMillis, context);
+        current = Jwks.of(downloaded, settings.algorithms());
+        if (failure != null) {
+          LOG.info("The key set at {} is available again", settings.keys());
+        }
+        failure = null;
+        return downloaded;
+      } catch (KeySourceException | RuntimeException unusable) {
+        failure = String.valueOf(unusable.getMessage());
+        warning().ifPresent(text -> LOG.warn("{}", text));
+        throw unusable;
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      url.close();
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.actormesh.runtime.ingress.http;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Answers pings, pings a quiet client, and closes the connection if the client stays silent. */
+final class WebSocketKeepAlive extends ChannelInboundHandlerAdapter {
+
+  private final Duration pongTimeout;
+
+  /** The payload of the latest ping that waits for an earlier pong to be written. */
+  private byte @Nullable [] nextPong;
+
+  private boolean writingPong;
+  private @Nullable ChannelFuture ping;
+  private @Nullable Future<?> timeout;
+
+  WebSocketKeepAlive(Duration pongTimeout) {
+    this.pongTimeout = pongTimeout;
+  }
+
+  /** Records evidence that the client is alive. */
+  void onSignOfLife() {
+    if (timeout != null) {
+      timeout.cancel(false);
+      timeout = null;
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    onSignOfLife();
+    if (message instanceof PingWebSocketFrame received) {
+      nextPong = ByteBufUtil.getBytes(received.content());
+      received.release();
+      writePong(ctx);
+    } else if (message instanceof PongWebSocketFrame pong) {
+      pong.release();
+    } else {
+      ctx.fireChannelRead(message);
+    }
+  }
+
+  /** Writes one pong at a time. RFC 6455, 5.5.3, allows answering only the latest ping. */
+  private void writePong(ChannelHandlerContext ctx) {
+    byte[] payload = nextPong;
+    if (writingPong || payload == null) {
+      return;
+    }
+    nextPong = null;
+    writingPong = true;
+    ctx.writeAndFlush(new PongWebSocketFrame(Unpooled.wrappedBuffer(payload)))
+        .addListener(
+            written -> {
+              writingPong = false;
+              if (written.isSuccess()) {
+                writePong(ctx);
+              }
+            });
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (!(event instanceof IdleStateEvent)) {
+      ctx.fireUserEventTriggered(event);
+      return;
+    }
+    if (ping == null || ping.isDone()) {
+      ping = ctx.writeAndFlush(new PingWebSocketFrame());
+    }
+    if (timeout == null) {
+      timeout =
+          ctx.executor()
+              .schedule(() -> onTimeout(ctx), pongTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void onTimeout(ChannelHandlerContext ctx) {
+    timeout = null;
+    // While reading is paused for backpressure, the pong may be waiting in the socket.
+    if (ctx.channel().config().isAutoRead()) {
+      var unusedWrite =
+          ctx.writeAndFlush(
+              new CloseWebSocketFrame(WebSocketCloseStatus.POLICY_VIOLATION, "no pong received"));
+      var unusedClose = ctx.close();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    onSignOfLife();
+    ctx.fireChannelInactive();
+  }
+}

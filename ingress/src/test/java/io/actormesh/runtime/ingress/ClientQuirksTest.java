@@ -1,0 +1,185 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.ingress.RawHttp2.Frame;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests unusual but harmless requests of browsers, tools and proxies. */
+class ClientQuirksTest {
+
+  private static final String GET = "GET /orders/1 HTTP/1.1";
+  private static final String HOST = "Host: a";
+  private static final String PROXY_V1 = "PROXY TCP4 203.0.113.7 10.0.0.1 4711 80\r\n";
+
+  private static IngressFixture ingress;
+
+  @BeforeAll
+  static void start() throws Exception {
+    ingress = new IngressFixture(IngressFixture.guarded("http2 = on, cors.origins = [\"*\"]"));
+    ingress.gateway.answers(
+        message ->
+            CompletableFuture.completedFuture(
+                message instanceof Shop.Greet
+                    ? new Shop.Greeting("hi")
+                    : new Shop.Order(1, List.of())));
+  }
+
+  @AfterAll
+  static void stop() {
+    ingress.close();
+  }
+
+  private static String send(IngressFixture to, String request) throws IOException {
+    try (RawHttp http = new RawHttp(to.ingress.port())) {
+      return http.send(request).response();
+    }
+  }
+
+  private static String greet(String type, String body) throws IOException {
+    return send(
+        ingress,
+        RawHttp.head(
+                "POST /shop/greet HTTP/1.1",
+                HOST,
+                "Content-Type: " + type,
+                "Content-Length: " + body.length())
+            + body);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"application/json;", "application/json; charset", "Application/JSON ;a=;"})
+  void parametersOfTheContentTypeAreIgnored(String type) throws IOException {
+    assertThat(greet(type, "{\"name\":\"Ann\"}")).startsWith("HTTP/1.1 200 ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "undefined", "null"})
+  void theContentTypeOfARequestWithoutABodyIsIgnored(String type) throws IOException {
+    assertThat(send(ingress, RawHttp.head(GET, HOST, "Content-Type: " + type)))
+        .startsWith("HTTP/1.1 200 ");
+  }
+
+  @Test
+  void aByteOrderMarkIsSkipped() throws IOException {
+    String mark = new String(new char[] {0xEF, 0xBB, 0xBF});
+
+    assertThat(greet("application/json", mark + "{\"name\":\"Ann\"}")).startsWith("HTTP/1.1 200 ");
+  }
+
+  @Test
+  void ignoredQueryParametersAreConfigurable() throws Exception {
+    String busted = RawHttp.head("GET /orders/1?_=123&gad_source=1 HTTP/1.1", HOST);
+    assertThat(send(ingress, busted)).startsWith("HTTP/1.1 200 ");
+
+    try (IngressFixture own =
+        new IngressFixture(IngressFixture.guarded("ignored-query-parameters = [\"ref*\"]"))) {
+      own.gateway.replies(new Shop.Order(1, List.of()));
+
+      assertThat(send(own, RawHttp.head("GET /orders/1?referrer=a HTTP/1.1", HOST)))
+          .startsWith("HTTP/1.1 200 ");
+      assertThat(send(own, busted)).startsWith("HTTP/1.1 400 ");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 1", "20, 6000"})
+  void pipelinedRequestsAreAllAnswered(int requests, int cookieLength) throws IOException {
+    try (RawHttp http = new RawHttp(ingress.ingress.port())) {
+      String request = RawHttp.head(GET, HOST, "Cookie: a=" + "b".repeat(cookieLength));
+      http.send(request.repeat(requests));
+      for (int i = 0; i < requests; i++) {
+        assertThat(http.response()).startsWith("HTTP/1.1 200 ");
+      }
+      assertThat(http.send(request).response()).startsWith("HTTP/1.1 200 ");
+    }
+  }
+
+  @Test
+  void theCookieFieldsOfHttp2CountAsOneHeader() throws IOException {
+    String[] cookies =
+        IntStream.range(0, 100)
+            .mapToObj(i -> List.of("cookie", "c" + i + "=1"))
+            .flatMap(List::stream)
+            .toArray(String[]::new);
+    try (RawHttp2 http = new RawHttp2(ingress.ingress.port())) {
+      var unused = http.open(0x5, RawHttp2.head("GET", "/orders/1", cookies));
+
+      Frame body = http.read(0);
+
+      assertThat(body.payload().utf8String()).startsWith("{\"id\":1");
+    }
+  }
+
+  @Test
+  void aPreflightAllowsBaggage() throws IOException {
+    String preflight =
+        RawHttp.head(
+            "OPTIONS /orders/1 HTTP/1.1",
+            HOST,
+            "Origin: http://b",
+            "Access-Control-Request-Method: GET");
+
+    assertThat(send(ingress, preflight)).containsPattern("Access-Control-Allow-Headers: .*baggage");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "X-Forwarded-For: 1.2.3.4",
+        "Forwarded: for=1.2.3.4",
+        "Via: 1.1 a",
+        "X-Real-IP: 1.2.3.4"
+      })
+  void aProxiedRequestIsNotUpgradedToHttp2(String header) throws IOException {
+    String offer =
+        "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk";
+
+    assertThat(send(ingress, RawHttp.head(GET, HOST, offer))).startsWith("HTTP/1.1 101 ");
+    assertThat(send(ingress, RawHttp.head(GET, HOST, offer, header))).startsWith("HTTP/1.1 200 ");
+  }
+
+  @Test
+  void aTrustedProxyMayNameItsClientWithTheProxyProtocol() throws Exception {
+    String version2 =
+        new String(
+            HexFormat.of().parseHex("0d0a0d0a000d0a515549540a2111000ccb0071070a00000112670050"),
+            StandardCharsets.ISO_8859_1);
+    try (IngressFixture behind =
+        new IngressFixture(IngressFixture.guarded("trusted-proxies = [127.0.0.1]"))) {
+      behind.gateway.replies(new Shop.Order(1, List.of()));
+      // The client's own X-Forwarded-For passes a proxy for TCP, and must not count.
+      String request = RawHttp.head(GET, HOST, "X-Forwarded-For: 198.51.100.1");
+
+      for (String header : List.of(PROXY_V1, version2)) {
+        assertThat(send(behind, header + request)).startsWith("HTTP/1.1 200 ");
+      }
+      assertThat(behind.gateway.options)
+          .extracting(CallOptions::flow)
+          .containsOnly(InetAddress.getByName("203.0.113.7").hashCode());
+      assertThat(send(behind, "PROXY UNKNOWN\r\n" + request)).startsWith("HTTP/1.1 200 ");
+      assertThat(send(behind, request)).startsWith("HTTP/1.1 200 ");
+    }
+  }
+
+  @Test
+  void theProxyProtocolFromAnotherPeerIsRejectedWithTheFix() throws IOException {
+    assertThat(send(ingress, PROXY_V1 + RawHttp.head(GET, HOST)))
+        .startsWith("HTTP/1.1 400 ")
+        .contains("actormesh.ingress.trusted-proxies");
+  }
+}

@@ -1,0 +1,59 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the statuses of failures after which a request may have had an effect. */
+class RetrySafetyTest {
+
+  /** The statuses that {@code curl --retry} repeats. */
+  private static final List<Integer> RETRIED = List.of(408, 429, 500, 502, 503, 504);
+
+  private static HttpResponse<String> failing(
+      IngressFixture ingress, FailureCode code, String method, String path) throws Exception {
+    ingress.gateway.fails(MeshFailure.of(FailureDetail.of(code, "shop", "any", "It failed.")));
+    return ingress.send(ingress.request(method, path));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stateful, true", "all, false"})
+  void noFailureThatMayHaveStartedInvitesARetry(String scope, boolean stateful) throws Exception {
+    try (IngressFixture ingress =
+        new IngressFixture(IngressFixture.guarded("unknown-outcome-status = " + scope))) {
+      ingress.gateway.stateful = stateful;
+      for (FailureCode code : FailureCode.values()) {
+        HttpResponse<String> response = failing(ingress, code, "DELETE", "/orders/1");
+
+        if (code.started() == Started.NO) {
+          assertThat(response.statusCode()).as(code.code()).isEqualTo(code.httpStatus());
+        } else {
+          assertThat(response.statusCode()).as(code.code()).isNotIn(RETRIED);
+          assertThat(response.headers().firstValue("Retry-After")).isEmpty();
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stateful, false, DELETE", "none, true, DELETE", "all, true, GET"})
+  void otherRequestsKeepTheStandardStatuses(String scope, boolean stateful, String method)
+      throws Exception {
+    try (IngressFixture ingress =
+        new IngressFixture(IngressFixture.guarded("unknown-outcome-status = " + scope))) {
+      ingress.gateway.stateful = stateful;
+
+      assertThat(failing(ingress, FailureCode.DEADLINE, method, "/orders/1").statusCode())
+          .isEqualTo(504);
+      assertThat(failing(ingress, FailureCode.STATE_UNAVAILABLE, method, "/orders/1").statusCode())
+          .isEqualTo(520);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.actormesh.membership.tls.CredentialFiles;
+import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.test.OpenSsl;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** Tests the settings for issuers that differ from the defaults. */
+class TokenOptionsTest {
+
+  private static final RSAKey KEY = TokenIssuer.other("key-1");
+  private static final String KEY_SET = new JWKSet(KEY).toString();
+
+  @TempDir Path folder;
+
+  private static IngressFixture ingress(String jwks, String more) throws Exception {
+    IngressFixture ingress =
+        new IngressFixture(
+            IngressFixture.guarded(
+                "auth.jwt { jwks = \"%s\", issuer = \"%s\", audience = [shop-api], timeout = 20 s\n%s }"
+                    .formatted(jwks, TokenIssuer.NAME, more)));
+    ingress.gateway.replies(new Shop.Order(1, List.of()));
+    return ingress;
+  }
+
+  private IngressFixture ingress(String more) throws Exception {
+    return ingress(Files.writeString(folder.resolve("jwks.json"), KEY_SET).toString(), more);
+  }
+
+  private static int status(
+      IngressFixture ingress, JWTClaimsSet.Builder claims, JWSAlgorithm algorithm)
+      throws Exception {
+    String token = TokenIssuer.token(claims, algorithm, "key-1", new RSASSASigner(KEY));
+    return ingress
+        .send(ingress.request("GET", "/orders/1").header("Authorization", "Bearer " + token))
+        .statusCode();
+  }
+
+  @Test
+  void onlyTheListedAlgorithmsAreAccepted() throws Exception {
+    try (IngressFixture ingress = ingress("algorithms = [RS512, PS256]")) {
+      assertThat(status(ingress, TokenIssuer.claims(), JWSAlgorithm.RS512)).isEqualTo(200);
+      assertThat(status(ingress, TokenIssuer.claims(), JWSAlgorithm.PS256)).isEqualTo(200);
+      assertThat(status(ingress, TokenIssuer.claims(), JWSAlgorithm.RS256)).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aMissingAudienceCanBeAllowedButAWrongOneCannot() throws Exception {
+    try (IngressFixture ingress = ingress("allow-missing-audience = on")) {
+      assertThat(status(ingress, TokenIssuer.claims().audience(List.of()), JWSAlgorithm.RS256))
+          .isEqualTo(200);
+      assertThat(status(ingress, TokenIssuer.claims().audience("other"), JWSAlgorithm.RS256))
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aWrongIssuerOrAudienceIsLoggedWithBothValues() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger("io.actormesh.runtime.ingress.auth");
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try (IngressFixture ingress = ingress("")) {
+      assertThat(status(ingress, TokenIssuer.claims().issuer("https://x/"), JWSAlgorithm.RS256))
+          .isEqualTo(401);
+      assertThat(status(ingress, TokenIssuer.claims().audience("other"), JWSAlgorithm.RS256))
+          .isEqualTo(401);
+
+      assertThat(log.list)
+          .extracting(ILoggingEvent::getFormattedMessage)
+          .anySatisfy(line -> assertThat(line).contains("https://x/", TokenIssuer.NAME))
+          .anySatisfy(line -> assertThat(line).contains("[other]", "[shop-api]"));
+    } finally {
+      logger.detachAppender(log);
+    }
+  }
+
+  @Test
+  @SuppressForbidden("the JDK's HTTPS server is enough for one document")
+  void theKeySetMayBeBehindAPrivateAuthority() throws Exception {
+    OpenSsl openssl = OpenSsl.in(folder);
+    openssl.authority("ca");
+    openssl.signed("ca", "issuer", "/CN=issuer", "subjectAltName=IP:127.0.0.1");
+    CredentialFiles files =
+        CredentialFiles.ofServer(openssl.file("issuer.pem"), openssl.file("issuer.key"));
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(Credentials.read(files, InstantSource.system().instant()).context()));
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          exchange.getResponseBody().write(KEY_SET.getBytes(StandardCharsets.UTF_8));
+          exchange.close();
+        });
+    server.start();
+    String url = "https://127.0.0.1:" + server.getAddress().getPort() + "/keys";
+    try (IngressFixture trusting =
+            ingress(url, "authority-file = \"" + openssl.file("ca.pem") + "\"");
+        IngressFixture other = ingress(url, "")) {
+      assertThat(status(trusting, TokenIssuer.claims(), JWSAlgorithm.RS256)).isEqualTo(200);
+      assertThat(status(other, TokenIssuer.claims(), JWSAlgorithm.RS256)).isEqualTo(503);
+    } finally {
+      server.stop(0);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.config.NodeSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A data directory that is named after its node. A node without a name uses {@code host-port}, so
+ * after a restart at another address it must take over the directory of its former address.
+ *
+ * <p>A sibling directory is taken over only if it has the same port, no node listens at its
+ * address, and it is the only such directory. Methods block.
+ */
+final class NodeDirectory {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
+  private static final int CONNECT_MILLIS = 1000;
+
+  /** More siblings are reported without probing, which would delay the start. */
+  private static final int MAX_PROBES = 4;
+
+  private final Path directory;
+  private final NodeSettings settings;
+  private final List<String> warnings = new ArrayList<>();
+
+  NodeDirectory(Path directory, NodeSettings settings) {
+    this.directory = directory;
+    this.settings = settings;
+  }
+
+  /** Returns the directories that may hold this node's data and were left alone, with the fix. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /**
+   * Renames the directory of the node's former address, if the node has no directory yet.
+   *
+   * @return the former name of the directory
+   */
+  Optional<String> takeOver() {
+    String own = String.valueOf(directory.getFileName());
+    if (Files.exists(directory) || !own.equals(settings.directoryName())) {
+      return Optional.empty();
+    }
+    try {
+      List<Path> abandoned = abandonedSiblings();
+      if (abandoned.size() == 1) {
+        Files.move(abandoned.get(0), directory, StandardCopyOption.ATOMIC_MOVE);
+        LOG.info("Moved the data of this node from {} to {}", abandoned.get(0), directory);
+        return Optional.of(String.valueOf(abandoned.get(0).getFileName()));
+      }
+      if (!abandoned.isEmpty()) {
+        warn("its data may be in one of " + abandoned);
+      }
+    } catch (IOException failure) {
+      warn("an earlier directory could not be taken over (" + failure + ")");
+    }
+    return Optional.empty();
+  }
+
+  private void warn(String reason) {
+    warnings.add(
+        "This node has started with the empty directory "
+            + directory.toAbsolutePath()
+            + ", although "
+            + reason
+            + ". To use that data, stop the node and rename the directory. Set MESH_NODE to give"
+            + " the node a name that does not depend on its address.");
+  }
+
+  private List<Path> abandonedSiblings() throws IOException {
+    Path parent = directory.toAbsolutePath().getParent();
+    if (parent == null || !Files.isDirectory(parent)) {
+      return List.of();
+    }
+    List<Path> candidates;
+    try (Stream<Path> siblings = Files.list(parent)) {
+      candidates = siblings.filter(Files::isDirectory).filter(this::mayBeOwn).sorted().toList();
+    }
+    return candidates.size() > MAX_PROBES
+        ? candidates
+        : candidates.stream().filter(sibling -> !isInUse(sibling)).toList();
+  }
+
+  /** A node that has been given a name takes over only the directory of its present address. */
+  private boolean mayBeOwn(Path sibling) {
+    String name = String.valueOf(sibling.getFileName());
+    return settings.node().name().isPresent()
+        ? name.equals(settings.addressDirectoryName())
+        : name.endsWith("-" + settings.cluster().port());
+  }
+
+  private boolean isInUse(Path sibling) {
+    String name = String.valueOf(sibling.getFileName());
+    String host = name.substring(0, name.lastIndexOf('-')).replace('_', ':');
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(host, settings.cluster().port()), CONNECT_MILLIS);
+      return true;
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+}
