@@ -1,0 +1,294 @@
+package io.actormesh.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.testkit.jvm.JvmMesh;
+import io.actormesh.testkit.jvm.JvmNode;
+import io.actormesh.testkit.jvm.JvmNodeBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives each kind of buffer to its default limits on nodes with 256 MiB of heap and 128 MiB of
+ * direct memory. Ordinary requests and health probes must succeed throughout.
+ */
+@Tag("extended")
+@Timeout(180)
+class MemoryBudgetTest {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MemoryBudgetTest.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String BODIES = "request-bodies";
+  private static final String BUFFERS = "ingress-buffers";
+  private static final String CALLS = "hosted-calls";
+  private static final String LINKS = "link-buffers";
+  private static final String ONE_VALUE = "{\"values\":[\"" + "x".repeat(900_000) + "\"]}";
+
+  /** The same size as JSON, but thirteen times as large on the heap. */
+  private static final String MANY_VALUES = "{\"values\":[" + "\"x\",".repeat(225_000) + "\"x\"]}";
+
+  private static JvmMesh mesh;
+
+  /** Hosts the services. */
+  private static JvmNode host;
+
+  /** Has an ingress, and calls the services over a link. */
+  private static JvmNode edge;
+
+  private String testName = "";
+
+  @BeforeAll
+  static void start() {
+    mesh = JvmMesh.of(BulkNode.class, 1);
+    List<JvmNode> nodes =
+        mesh.start(List.of(small("host"), small("edge").env("MESH_SERVICES", "probe,numbers")));
+    host = nodes.get(0);
+    edge = nodes.get(1);
+  }
+
+  private static JvmNodeBuilder small(String name) {
+    return mesh.node(name)
+        .jvm(
+            "-Xmx256m",
+            "-XX:MaxDirectMemorySize=128m",
+            // All connections come from one address here. Without this, they would only queue.
+            "-Dactormesh.ingress.trusted-proxies=127.0.0.1",
+            // Collections of a full heap on a busy machine must not count as a dead peer.
+            "-Dactormesh.link.dead-after=30s");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (mesh != null) {
+      mesh.close();
+    }
+  }
+
+  @BeforeEach
+  void keepName(TestInfo test) {
+    testName = test.getDisplayName();
+  }
+
+  @Test
+  void slowUploads() throws Exception {
+    String request = WireBytes.post("/bulk/upload", ONE_VALUE);
+    drive(host, BODIES, 400, crowd -> crowd.send(request.substring(0, request.length() - 1)));
+  }
+
+  @Test
+  void slowUploadsOfManyHttp2Streams() throws Exception {
+    ByteArrayOutputStream frames = WireBytes.http2();
+    for (int stream = 1; stream < 500; stream += 2) {
+      WireBytes.http2Post(frames, stream, "/bulk/upload");
+      WireBytes.http2Data(frames, stream, ONE_VALUE.substring(0, 16_000));
+    }
+    drive(host, BODIES, 60, crowd -> crowd.send(frames.toByteArray()));
+  }
+
+  @Test
+  void compressedBodiesOfCallsThatWait() throws Exception {
+    ByteArrayOutputStream zipped = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(zipped)) {
+      out.write(MANY_VALUES.getBytes(StandardCharsets.UTF_8));
+    }
+    String body = zipped.toString(StandardCharsets.ISO_8859_1);
+    String request =
+        WireBytes.post("/stuck/ask", body, "Content-Encoding: gzip", "Mesh-Deadline: 5s");
+    drive(edge, BODIES, 400, crowd -> crowd.send(request));
+  }
+
+  @Test
+  void queuedOneWayMessages() throws Exception {
+    double exceeded = exceeded(host, CALLS);
+    for (int i = 0; i < 300 && exceeded(host, CALLS) == exceeded; i++) {
+      assertThat(Http.post(host.uri("/stuck/post"), ONE_VALUE).status()).isIn(202, 503);
+    }
+    assertThat(exceeded(host, CALLS)).isGreaterThan(exceeded);
+    assertHealthy(host);
+    report(host, CALLS);
+  }
+
+  @Test
+  void incompleteHeads() throws Exception {
+    String head = "GET / HTTP/1.1\r\nHost: a\r\nCookie: " + "x".repeat(70_000);
+    drive(host, BUFFERS, 2500, crowd -> crowd.send(head));
+  }
+
+  @Test
+  void incompleteHttp2Heads() throws Exception {
+    ByteArrayOutputStream frames = WireBytes.http2();
+    for (int type : new int[] {1, 9, 9, 9}) {
+      WireBytes.frame(frames, type, 0, 1, new byte[16_000]);
+    }
+    drive(host, BUFFERS, 2500, crowd -> crowd.send(frames.toByteArray()));
+  }
+
+  @Test
+  void pipelinedRequests() throws Exception {
+    String slow = WireBytes.post("/probe/look", "{\"millis\":10000}");
+    drive(host, BUFFERS, 200, crowd -> crowd.send(slow + WireBytes.get("/").repeat(5000)));
+  }
+
+  @Test
+  void unreadResponses() throws Exception {
+    String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
+    drive(host, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
+  }
+
+  @Test
+  void largeRepliesOverALink() throws Exception {
+    String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
+    drive(edge, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
+  }
+
+  @Test
+  void unreadStreamsOverALink() throws Exception {
+    String request = WireBytes.post("/bulk/watch", "{\"bytes\":100000}");
+    drive(edge, LINKS, 500, crowd -> crowd.send(request));
+  }
+
+  @Test
+  void incompleteLinesOfStreams() throws Exception {
+    String head = WireBytes.postHead("/bulk/feed", "application/x-ndjson", 2_000_000);
+    drive(host, BUFFERS, 400, crowd -> crowd.send(head + "x".repeat(1_000_000)));
+  }
+
+  @Test
+  void incompleteWebSocketFrames() throws Exception {
+    drive(
+        host,
+        BUFFERS,
+        400,
+        crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x81, 1_000_000, 1)));
+  }
+
+  @Test
+  void incompleteWebSocketMessages() throws Exception {
+    drive(
+        host,
+        BUFFERS,
+        400,
+        crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x01, 1_000_000, 0)));
+  }
+
+  @Test
+  void webSocketPingsWhosePongsAreNotRead() throws Exception {
+    String ping = new String(WireBytes.webSocketFrame(0x89, 125, 0), StandardCharsets.ISO_8859_1);
+    try (Crowd crowd = new Crowd(host.uri("/").getPort(), 4)) {
+      sendOverWebSockets(crowd, ping.repeat(300_000).getBytes(StandardCharsets.ISO_8859_1));
+      assertHealthy(host);
+      report(host, BUFFERS);
+    }
+  }
+
+  @Test
+  void idleConnections() throws Exception {
+    try (Crowd crowd = new Crowd(host.uri("/").getPort(), 4500)) {
+      crowd.send(WireBytes.http2().toByteArray());
+      await().atMost(TIMEOUT).until(() -> host.log().contains("raise -Xmx"));
+      assertHealthy(host);
+      report(host, BUFFERS);
+    }
+  }
+
+  private static void sendOverWebSockets(Crowd crowd, byte[] frames) {
+    double before = open(host);
+    crowd.send(WireBytes.webSocket("/bulk/feed"));
+    await().atMost(TIMEOUT).until(() -> open(host) >= before + crowd.size());
+    crowd.send(frames);
+  }
+
+  private static double open(JvmNode node) {
+    return sample(node, "mesh_ingress_bound_used{limit=\"ingress.stream.max-open\"");
+  }
+
+  /** Lets a crowd exhaust a budget, and checks that the node survives and frees the memory. */
+  private void drive(JvmNode node, String budget, int connections, Consumer<Crowd> load)
+      throws Exception {
+    double exceeded = exceeded(node, budget);
+    try (Crowd crowd = new Crowd(node.uri("/").getPort(), connections)) {
+      load.accept(crowd);
+      await().atMost(TIMEOUT).until(() -> exceeded(node, budget) > exceeded);
+      assertHealthy(node);
+      report(node, budget);
+    }
+  }
+
+  /** Behind a link, timing decides which of the budgets on the way is exhausted first. */
+  private static double exceeded(JvmNode node, String budget) {
+    return node.equals(host)
+        ? metric(host, "exceeded_total", budget)
+        : Stream.of(BODIES, BUFFERS, CALLS, LINKS)
+            .mapToDouble(
+                each -> metric(host, "exceeded_total", each) + metric(edge, "exceeded_total", each))
+            .sum();
+  }
+
+  @AfterEach
+  void theBudgetsAreFreedWhenTheClientsAreGone() {
+    for (JvmNode node : List.of(host, edge)) {
+      for (String budget : List.of(BODIES, BUFFERS, LINKS)) {
+        await(node.name() + " " + budget)
+            .atMost(TIMEOUT)
+            .until(() -> metric(node, "used_bytes", budget), used -> used == 0);
+      }
+      await().atMost(TIMEOUT).until(() -> open(node) == 0);
+      assertThat(node.log()).doesNotContain("OutOfMemoryError", "OutOfDirectMemoryError");
+    }
+  }
+
+  private static void assertHealthy(JvmNode node) throws IOException {
+    for (int i = 0; i < 5; i++) {
+      assertThat(Http.get(node.adminUri("/health/ready"))).contains("ready");
+      Http.Answer answer = Http.post(node.uri("/probe/look"), "{\"millis\":0}");
+      assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    }
+  }
+
+  private void report(JvmNode node, String budget) throws IOException {
+    LOG.info(
+        "{} on {}, {}: {} bytes in use, peak {} of {}; {}",
+        testName,
+        node.name(),
+        budget,
+        (long) metric(node, "used_bytes", budget),
+        (long) metric(node, "peak_bytes", budget),
+        (long) metric(node, "bytes", budget),
+        Http.post(node.uri("/numbers/weigh"), "{}").body());
+  }
+
+  private static double metric(JvmNode node, String suffix, String budget) {
+    return sample(node, "mesh_memory_budget_" + suffix + "{budget=\"" + budget + "\"");
+  }
+
+  private static double sample(JvmNode node, String prefix) {
+    try {
+      return Http.get(node.adminUri("/metrics"))
+          .lines()
+          .filter(line -> line.startsWith(prefix))
+          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+          .findFirst()
+          .orElseThrow();
+    } catch (IOException unreachable) {
+      throw new UncheckedIOException(node.log(), unreachable);
+    }
+  }
+}
