@@ -1,0 +1,235 @@
+package io.actormesh.it;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.UnusedPorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restarts crashed nodes at other loopback addresses, with the directories that they had. */
+@Timeout(180)
+@Tag("extended")
+class RestartAtNewAddressTest {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  @TempDir Path folder;
+
+  private final int port = UnusedPorts.next();
+  private final List<MeshNode> running = new CopyOnWriteArrayList<>();
+  private final ExecutorService starts = Executors.newCachedThreadPool();
+
+  @BeforeEach
+  void needsSeveralLoopbackAddresses() {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "needs the addresses 127.0.0.x");
+  }
+
+  @AfterEach
+  void stop() {
+    starts.shutdownNow();
+    crash(List.copyOf(running));
+  }
+
+  @ParameterizedTest(name = "{1} of {0} nodes return, named: {2}")
+  @CsvSource({
+    "1, 1, true",
+    "1, 1, false",
+    "3, 2, true",
+    "3, 2, false",
+    "3, 3, true",
+    "3, 3, false"
+  })
+  void aMajorityFormsItsClusterAgainWithItsIdAndPolicies(int size, int returning, boolean named)
+      throws Exception {
+    List<MeshNode> before = startAll(1, size, named);
+    URI policy = admin(before.get(0), "policies/probe");
+    assertThat(Http.put(policy, "deadline = 7 s").status()).isEqualTo(200);
+    String id = awaitClusterId(size, size);
+    crash(before);
+
+    List<MeshNode> after = startAll(11, returning, named);
+
+    assertThat(awaitClusterId(returning, returning)).isEqualTo(id);
+    for (MeshNode node : after) {
+      assertThat(Http.get(admin(node, "policies"))).contains("7 s");
+    }
+  }
+
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void oneNodeRejoinsTheRunningCluster(boolean named) throws Exception {
+    List<MeshNode> before = startAll(1, 3, named);
+    String id = awaitClusterId(3, 3);
+    crash(List.of(before.get(0)));
+
+    MeshNode again = start(0, 11, named, List.of(11)).get(60, SECONDS);
+
+    assertThat(awaitClusterId(3, 3)).isEqualTo(id);
+    await().atMost(TIMEOUT).until(() -> members(again) == 3);
+  }
+
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void aFileOfTheLastReleaseWorksAtANewAddress(boolean named) throws Exception {
+    List<MeshNode> before = startAll(1, 1, named);
+    var unusedId = awaitClusterId(1, 1);
+    crash(before);
+    Path file = membersFile(0).orElseThrow();
+    ObjectNode content = (ObjectNode) JSON.readTree(file.toFile());
+    JSON.writeValue(file.toFile(), content.retain("format", "changedAt", "members"));
+
+    assertThat(members(startAll(11, 1, named).get(0))).isEqualTo(1);
+  }
+
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void aNodeDoesNotJoinAnotherClusterAtARememberedAddress(boolean named) throws Exception {
+    List<MeshNode> before = startAll(1, 3, named);
+    String id = awaitClusterId(3, 3);
+    crash(before);
+    MeshNode stranger = start(3, 3, named, List.of(3)).get(60, SECONDS);
+    await().atMost(TIMEOUT).until(() -> !clusterId(3, 1).isEmpty());
+
+    List<MeshNode> after = startAll(1, 2, named);
+
+    await().atMost(TIMEOUT).until(() -> members(after.get(0)) == 2);
+    assertThat(members(stranger)).isEqualTo(1);
+    assertThat(awaitClusterId(2, 2)).isEqualTo(id).isNotEqualTo(clusterId(3, 1));
+  }
+
+  @Test
+  void directoriesThatMayBeTheNodesOwnAreReportedIfThereAreSeveral() throws Exception {
+    Files.createDirectories(folder.resolve("0/127.0.0.21-" + port));
+    Files.createDirectories(folder.resolve("0/127.0.0.22-" + port));
+
+    MeshNode node = startAll(1, 1, false).get(0);
+
+    assertThat(Http.get(admin(node, "check")))
+        .contains("127.0.0.21-" + port, "127.0.0.22-" + port, "Set MESH_NODE");
+  }
+
+  /** Starts the nodes 0 to count - 1 at consecutive addresses, which are also their seeds. */
+  private List<MeshNode> startAll(int firstHost, int count, boolean named) {
+    List<Integer> hosts = IntStream.range(firstHost, firstHost + count).boxed().toList();
+    return IntStream.range(0, count)
+        .mapToObj(index -> start(index, hosts.get(index), named, hosts))
+        .toList()
+        .stream()
+        .map(start -> start.orTimeout(60, SECONDS).join())
+        .toList();
+  }
+
+  private CompletableFuture<MeshNode> start(
+      int index, int host, boolean named, List<Integer> seeds) {
+    String name = named ? "node-" + index : "";
+    String address = "127.0.0." + host;
+    // The profile prod names the directory in the same way, but does not run on loopback.
+    Path directory = folder.resolve(index + "/" + (named ? name : address + "-" + port));
+    String seedList =
+        seeds.stream().map(seed -> "127.0.0." + seed + ":" + port).collect(Collectors.joining(","));
+    Config config =
+        ConfigFactory.parseString(
+                """
+                actormesh { ingress.port = "", admin { port = 0, bind-host = 127.0.0.1 } }
+                pekko.cluster.jmx.enabled = off
+                pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
+                """)
+            .withFallback(ConfigFactory.parseResources("it.conf"));
+    Map<String, String> environment =
+        Map.of(
+            "MESH_NODE", name,
+            "MESH_HOST", address,
+            "MESH_PORT", String.valueOf(port),
+            "MESH_SEEDS", seedList,
+            "MESH_POLICIES_DIR", directory.toString());
+    return CompletableFuture.supplyAsync(
+        () -> {
+          MeshNode node = ProbeNode.described(name).config(config).environment(environment).start();
+          running.add(node);
+          return node;
+        },
+        starts);
+  }
+
+  private void crash(List<MeshNode> nodes) {
+    nodes.stream()
+        .map(node -> node.kill().toCompletableFuture())
+        .toList()
+        .forEach(killed -> killed.orTimeout(30, SECONDS).join());
+    running.removeAll(nodes);
+  }
+
+  /** Waits until the first nodes have stored the same id and the given number of named members. */
+  private String awaitClusterId(int nodes, int members) {
+    return await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> {
+              Set<String> ids = new HashSet<>();
+              for (int index = 0; index < nodes; index++) {
+                ids.add(clusterId(index, members));
+              }
+              return ids.size() == 1 ? ids.iterator().next() : "";
+            },
+            id -> !id.isEmpty());
+  }
+
+  private String clusterId(int index, int members) throws IOException {
+    Optional<Path> file = membersFile(index);
+    JsonNode content =
+        file.isEmpty() ? JSON.createObjectNode() : JSON.readTree(file.get().toFile());
+    boolean complete =
+        content.path("members").size() == members
+            && content.path("members").valueStream().noneMatch(name -> name.asText().isEmpty());
+    return complete ? content.path("clusterId").asText() : "";
+  }
+
+  private Optional<Path> membersFile(int index) throws IOException {
+    Path parent = Files.createDirectories(folder.resolve(String.valueOf(index)));
+    try (Stream<Path> directories = Files.list(parent)) {
+      return directories.map(each -> each.resolve("members.json")).filter(Files::exists).findAny();
+    }
+  }
+
+  private static int members(MeshNode node) throws IOException {
+    return Http.json(admin(node, "nodes")).path("nodes").size();
+  }
+
+  private static URI admin(MeshNode node, String path) {
+    return URI.create("http://127.0.0.1:" + node.adminPort() + "/mesh/v1/" + path);
+  }
+}
