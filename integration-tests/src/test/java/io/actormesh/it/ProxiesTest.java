@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,8 +11,12 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.UnusedPorts;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -33,6 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The recipes of {@code docs/how-to/run-behind-a-proxy.md}, with the real proxies and two nodes.
@@ -66,15 +73,7 @@ class ProxiesTest {
 
   @Test
   void nginxPassesRequestsWebSocketsAndTheDashboard() throws Exception {
-    String main =
-        "daemon off; worker_processes 1; user root; pid nginx.pid; error_log nginx.log;"
-            + " events {} http { access_log off;"
-            + " client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;"
-            + " uwsgi_temp_path uwsgi; scgi_temp_path scgi;\n"
-            + recipe("nginx").replace("listen 80;", "listen 127.0.0.1:" + port + ";")
-            + "}\n";
-    Path file = Files.writeString(folder.resolve("nginx.conf"), main);
-    run("nginx", "-e", "nginx.log", "-p", folder.toString(), "-c", file.toString());
+    runNginx(recipe("```nginx"));
 
     assertThat(servers(20)).containsExactlyInAnyOrder("a", "b");
     assertThat(counted()).containsExactly("1", "2", "3");
@@ -87,9 +86,7 @@ class ProxiesTest {
 
   @Test
   void haproxyTakesANodeThatDrainsOutBeforeItStopsAnswering() throws Exception {
-    String text = recipe("haproxy").replace("bind :80", "bind 127.0.0.1:" + port);
-    Path file = Files.writeString(folder.resolve("haproxy.cfg"), text);
-    run("haproxy", "-db", "-f", file.toString());
+    runHaproxy(recipe("```haproxy"));
 
     assertThat(servers(20)).containsExactlyInAnyOrder("a", "b");
     var drained = nodes.get(0).drain().toCompletableFuture();
@@ -102,7 +99,79 @@ class ProxiesTest {
     assertThat(servers(20)).containsExactly("b");
   }
 
-  private static MeshNode node(String name) {
+  @Test
+  void anH2cUpgradeDoesNotTunnelThroughNginx() throws Exception {
+    runNginx(
+        """
+        server {
+          listen 80;
+          location / {
+            proxy_pass http://127.0.0.1:%d;
+            proxy_http_version 1.1;
+            proxy_set_header Upgrade $http_upgrade;
+            proxy_set_header Connection $http_connection;
+          }
+        }
+        """
+            .replace("%d", Integer.toString(nodes.get(0).httpPort().orElseThrow())));
+
+    String status =
+        statusLine(
+            "127.0.0.1",
+            """
+            GET /openapi.json HTTP/1.1\r
+            Host: shop\r
+            Connection: Upgrade, HTTP2-Settings\r
+            Upgrade: h2c\r
+            HTTP2-Settings: AAMAAABk\r
+            \r
+            """);
+
+    assertThat(status).isEqualTo("HTTP/1.1 200 OK");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"send-proxy", "send-proxy-v2"})
+  void haproxyPassesTheClientAddressWithTheProxyProtocol(String version) throws Exception {
+    runHaproxy(recipe("## PROXY protocol.*?```haproxy").replace("send-proxy-v2", version));
+
+    String status = statusLine("127.0.0.7", "GET /missing HTTP/1.1\r\nHost: shop\r\n\r\n");
+
+    assertThat(status).isEqualTo("HTTP/1.1 404 Not Found");
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(folder.resolve("a.log")).content().contains("127.0.0.7"));
+  }
+
+  private String statusLine(String from, String request) throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (Socket socket = new Socket(loopback, port, InetAddress.getByName(from), 0)) {
+      socket.setSoTimeout((int) SOON.toMillis());
+      socket.getOutputStream().write(request.getBytes(US_ASCII));
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))
+          .readLine();
+    }
+  }
+
+  private void runNginx(String servers) throws IOException {
+    String main =
+        "daemon off; worker_processes 1; user root; pid nginx.pid; error_log nginx.log;"
+            + " events {} http { access_log off;"
+            + " client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;"
+            + " uwsgi_temp_path uwsgi; scgi_temp_path scgi;\n"
+            + servers.replace("listen 80;", "listen 127.0.0.1:" + port + ";")
+            + "}\n";
+    Path file = Files.writeString(folder.resolve("nginx.conf"), main);
+    run("nginx", "-e", "nginx.log", "-p", folder.toString(), "-c", file.toString());
+  }
+
+  private void runHaproxy(String configuration) throws IOException {
+    String text = configuration.replace("bind :80", "bind 127.0.0.1:" + port);
+    run("haproxy", "-db", "-f", Files.writeString(folder.resolve("haproxy.cfg"), text).toString());
+  }
+
+  private MeshNode node(String name) {
     Config config =
         ConfigFactory.parseString(
                 """
@@ -111,12 +180,13 @@ class ProxiesTest {
                   cluster { name = alone-%s, host = "127.0.0.1", port = 0 }
                   link.port = 0
                   ingress { port = 0, trusted-proxies = [127.0.0.1] }
+                  ingress.access-log { enabled = on, logger = off, file = "%s" }
                   admin.port = 0
                   drain.quiet-period = 2 s
                 }
                 pekko.coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
                 """
-                    .formatted(name, name))
+                    .formatted(name, name, folder.resolve(name + ".log")))
             .withFallback(ConfigFactory.parseResources("it.conf"))
             .withFallback(ConfigFactory.load())
             .resolve();
@@ -124,10 +194,9 @@ class ProxiesTest {
   }
 
   /** The page's text with the ports of these nodes in the place of its own. */
-  private String recipe(String language) throws IOException {
+  private String recipe(String opening) throws IOException {
     Matcher block =
-        Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(PAGE));
+        Pattern.compile(opening + "\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(PAGE));
     assertThat(block.find()).isTrue();
     String text = block.group(1);
     for (int i = 0; i < nodes.size(); i++) {
