@@ -19,22 +19,22 @@ public final class BulkNode {
 
   sealed interface Command {}
 
-  /** Is answered with the number of values. */
+  /** A request whose reply is the number of values. */
   record Upload(List<String> values, ActorRef<Text> replyTo) implements Command {}
 
   record Download(int bytes, ActorRef<Text> replyTo) implements Command {}
 
-  /** Is answered with an endless stream. */
+  /** A request for an endless stream. */
   record Watch(int bytes, ActorRef<Source<Text, NotUsed>> replyTo) implements Command {}
 
-  /** Reads a stream and is answered at its end. */
+  /** A request with a stream argument. The reply follows the end of the stream. */
   record Feed(Source<Text, NotUsed> texts, ActorRef<Text> replyTo) implements Command {}
 
   record Text(String text) {}
 
   sealed interface Inbox {}
 
-  /** Waits for an actor that takes a second for each message. */
+  /** A one-way message. Its actor blocks for one second per message, so its queue fills up. */
   record Post(List<String> values) implements Inbox {}
 
   record Ask(List<String> values, ActorRef<Text> replyTo) implements Inbox {}
