@@ -659,6 +659,8 @@
               <quiet>true</quiet>
               <detectJavaApiLink>false</detectJavaApiLink>
               <notimestamp>true</notimestamp>
+              <!-- Uses the class path, because some Pekko jars have no valid module name. -->
+              <legacyMode>true</legacyMode>
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
                 <include>io/actormesh/membership/*.java</include>
