@@ -150,9 +150,9 @@ public final class PerCallerRateLimiter implements PerCallerLimiter {
   }
 
   /**
-   * Returns the index of the first of the caller's slots that contains {@code tat}, or -1 if
-   * another thread has changed that value. Choosing the first match ensures that concurrent threads
-   * compete for the same slot.
+   * Returns the array index of the caller's first slot whose theoretical arrival time is {@code
+   * tat}, or -1 after a concurrent update. The search order is fixed, so threads that read the same
+   * values compare-and-set the same slot, and only one of them succeeds.
    */
   private int findSlot(long tat, long slots) {
     for (int i = 0; i < SketchSlots.SLOTS_PER_CALLER; i++) {

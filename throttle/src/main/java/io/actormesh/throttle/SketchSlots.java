@@ -32,9 +32,10 @@ public final class SketchSlots {
   }
 
   /**
-   * Extracts a slot index, from 0 to 65,535, from the result of {@link #of}.
+   * Returns one of the four 16-bit slot indexes that are packed into {@code slots}.
    *
-   * @param index the position of the slot, from 0 to 3
+   * @param slots the packed indexes that {@link #of} returned
+   * @param index which of the four to return, from 0 to 3
    */
   public static int slot(long slots, int index) {
     return (int) (slots >>> (index * 16)) & SLOT_COUNT - 1;

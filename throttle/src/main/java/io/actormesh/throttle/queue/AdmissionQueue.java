@@ -181,7 +181,10 @@ public final class AdmissionQueue<E extends QueuedWork> {
     queueFor(work).recordRunTime(Math.max(nanos, dequeueInterval.intervalNanos() / 8));
   }
 
-  /** Releases an admitted request when it completes, whether or not it was taken from the queue. */
+  /**
+   * Releases the permit of an admitted request. Must be called once when the request completes,
+   * even if the request is still queued.
+   */
   public void release(E work, Outcome outcome, long nowNanos) {
     queueFor(work).release(work, outcome, nowNanos);
     if (outcome == Outcome.SUCCESS && !work.isRetry()) {

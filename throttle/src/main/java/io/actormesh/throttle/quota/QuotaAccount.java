@@ -14,7 +14,8 @@ import java.util.function.ObjDoubleConsumer;
  * The coordinator's record of the cluster-wide usage of one quota key. The account tracks a bounded
  * credit, which is the number of permits that the limit has allowed minus the number that the nodes
  * have used. The coordinator divides the rate {@code limit + credit / 1 s} among the nodes, so that
- * overuse and underuse are corrected instead of accumulating.
+ * overuse and underuse are corrected instead of accumulating. At most one tick (100 ms) of credit
+ * counts toward this rate.
  */
 final class QuotaAccount {
 
