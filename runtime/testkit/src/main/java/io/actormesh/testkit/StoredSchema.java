@@ -126,7 +126,7 @@ public final class StoredSchema {
           add(
               path + ".",
               field.name(),
-              FormerNames.ofComponent(record.rawType(), field.name()),
+              FormerNames.ofComponent(record, record.components().indexOf(field)),
               field.shape());
         }
       }

@@ -1,112 +1,99 @@
 package io.actormesh.runtime.contract;
 
 import io.actormesh.runtime.contract.CompositeShape.Component;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** A reader that collects the components of a record into a {@link CompositeShape}. */
+/**
+ * A reader that collects the properties of a record, class or enum into a {@link CompositeShape}.
+ */
 final class CompositeReader {
+
   private final ShapeReader shapes;
+  private final TypeResolver resolver;
   private final ContractFindings findings;
 
-  CompositeReader(ShapeReader shapes, ContractFindings findings) {
+  CompositeReader(ShapeReader shapes, TypeResolver resolver, ContractFindings findings) {
     this.shapes = shapes;
+    this.resolver = resolver;
     this.findings = findings;
   }
 
-  static boolean isActorRef(Type type) {
-    return ActorRef.class.isAssignableFrom(TypeResolver.rawOf(type));
-  }
-
   /**
-   * Completes the shape of a message. Its reply reference and streamed argument are skipped,
-   * because {@link ReplyReader} and {@link StreamReader} validate them.
+   * Completes the shape of a message. Its reply reference and its streams are skipped, because
+   * {@link ReplyReader} and {@link StreamReader} validate them.
    */
   void completeMessage(
-      CompositeShape shape, ResolvedType type, SuppliedComponents supplied, String location) {
-    complete(
-        shape,
-        type,
-        supplied,
-        location,
-        component -> isActorRef(component) || StreamTypes.isSource(component));
+      CompositeShape shape, TypeLayout layout, SuppliedComponents supplied, String location) {
+    complete(shape, new ResolvedType(shape.rawType(), List.of()), layout, supplied, location);
   }
 
-  /** Completes the shape of a record that is nested in a message or reply. */
+  /** Completes the shape of a value that is nested in a message or reply. */
   void complete(CompositeShape shape, ResolvedType type, String location) {
-    complete(shape, type, SuppliedComponents.EMPTY, location, component -> false);
+    complete(shape, type, TypeLayout.of(type.raw()), SuppliedComponents.EMPTY, location);
   }
 
   private void complete(
       CompositeShape shape,
       ResolvedType type,
+      TypeLayout layout,
       SuppliedComponents supplied,
-      String location,
-      Predicate<Type> isExcluded) {
-    Map<TypeVariable<?>, ResolvedType> variables = TypeResolver.variablesOf(type);
-    RecordComponent[] declared = type.raw().getRecordComponents();
+      String location) {
+    Map<TypeVariable<?>, ResolvedType> variables = resolver.variablesOf(type, location);
+    List<Property> properties = layout.properties();
     List<Component> components = new ArrayList<>();
-    for (int i = 0; i < declared.length; i++) {
-      if (!isExcluded.test(declared[i].getGenericType())) {
-        readComponent(declared[i], i, variables, location + "." + declared[i].getName())
+    for (int i = 0; i < properties.size(); i++) {
+      Property property = properties.get(i);
+      // StreamReader reports a second Source.
+      boolean isStream =
+          supplied.argument() != SuppliedComponents.NONE && StreamTypes.isSource(property.type());
+      if (!supplied.contains(i) && !isStream) {
+        readComponent(property, i, variables, location + "." + property.name())
             .ifPresent(components::add);
       }
     }
     checkTags(components, location);
-    bind(shape, components, supplied, location);
+    List<Declaration> declarations =
+        components.stream()
+            .map(component -> properties.get(component.index()).declaration())
+            .toList();
+    shape.complete(components, declarations, access(type.raw(), layout, supplied, location));
   }
 
   private Optional<Component> readComponent(
-      RecordComponent declared,
-      int index,
-      Map<TypeVariable<?>, ResolvedType> variables,
-      String location) {
-    Type type = declared.getGenericType();
+      Property property, int index, Map<TypeVariable<?>, ResolvedType> variables, String location) {
     return shapes
-        .readComponent(type, variables, location)
+        .readComponent(property.type(), variables, location)
         .map(
             shape ->
                 new Component(
-                    declared.getName(),
-                    type,
+                    property.name(),
+                    property.type(),
                     shape,
-                    isRequired(declared, shape),
-                    WireNames.tag(declared.getName()),
+                    isRequired(property, shape),
+                    WireNames.tag(property.name()),
                     index));
   }
 
-  private static boolean isRequired(RecordComponent declared, Shape shape) {
+  private static boolean isRequired(Property property, Shape shape) {
     boolean hasEmptyValue =
         shape instanceof Shape.Maybe
             || shape instanceof Shape.Items
             || shape instanceof Shape.Entries;
-    return !hasEmptyValue && !isNullable(declared);
-  }
-
-  private static boolean isNullable(RecordComponent declared) {
-    return Stream.of(declared.getAnnotations(), declared.getAnnotatedType().getAnnotations())
-        .flatMap(Stream::of)
-        .map(Annotation::annotationType)
-        .anyMatch(type -> type.getSimpleName().equals("Nullable"));
+    return !hasEmptyValue && !property.isOptional();
   }
 
   private void checkTags(List<Component> components, String location) {
     Map<Integer, String> names = new HashMap<>();
     for (Component component : components) {
       @Nullable String other = names.put(component.tag(), component.name());
-      if (other != null) {
+      if (other != null && !other.equals(component.name())) {
         findings.add(
             location,
             "components " + other + " and " + component.name() + " hash to the same wire tag",
@@ -115,18 +102,17 @@ final class CompositeReader {
     }
   }
 
-  private void bind(
-      CompositeShape shape,
-      List<Component> components,
-      SuppliedComponents supplied,
-      String location) {
+  /** Returns the method handles for a type, or null after reporting why it has none. */
+  private @Nullable RecordAccess access(
+      Class<?> type, TypeLayout layout, SuppliedComponents supplied, String location) {
     try {
-      shape.complete(components, RecordAccess.of(shape.rawType(), supplied));
+      return layout.check(location, findings) ? RecordAccess.of(layout, supplied) : null;
     } catch (ReflectiveOperationException | InaccessibleObjectException e) {
       findings.add(
           location,
-          "record " + shape.rawType().getSimpleName() + " is not accessible: " + e.getMessage(),
+          type.getSimpleName() + " is not accessible: " + e.getMessage(),
           "make it public, or open its package to io.actormesh.runtime");
+      return null;
     }
   }
 }

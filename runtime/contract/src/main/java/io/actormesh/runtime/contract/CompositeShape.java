@@ -4,18 +4,29 @@ import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shape of a record, which consists of named components. A record shape may be recursive, so
- * instances are compared by identity.
+ * The shape of a value that consists of named components: a record, a plain class, or an enum that
+ * is a message or a member of a union. The shape may be recursive, so instances are compared by
+ * identity.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class CompositeShape implements Shape {
+  /**
+   * A value for {@link #create} that leaves an {@linkplain Declaration#assigned() assigned} field
+   * as the constructor has set it.
+   */
+  public static final Object INITIAL_VALUE = new Object();
+
   private final Class<?> rawType;
+  private List<Declaration> declarations = List.of();
   private List<Component> components = List.of();
   private @Nullable RecordAccess access;
 
@@ -42,7 +53,11 @@ public final class CompositeShape implements Shape {
    * Sets the components. They cannot be passed to the constructor because a record may contain
    * itself. Called once, before the shape is published.
    */
-  void complete(List<Component> recordComponents, RecordAccess recordAccess) {
+  void complete(
+      List<Component> recordComponents,
+      List<Declaration> componentDeclarations,
+      @Nullable RecordAccess recordAccess) {
+    declarations = List.copyOf(componentDeclarations);
     components = List.copyOf(recordComponents);
     access = recordAccess;
   }
@@ -55,6 +70,23 @@ public final class CompositeShape implements Shape {
   /** Returns the components in declaration order. */
   public List<Component> components() {
     return components;
+  }
+
+  /** Returns the declaration of the component at the given position in {@link #components()}. */
+  public Declaration declaration(int component) {
+    return declarations.get(component);
+  }
+
+  /**
+   * Returns the classes that values of this shape can have. An enum constant with a body has a
+   * class of its own.
+   */
+  public Set<Class<?>> valueClasses() {
+    return rawType.isEnum()
+        ? Stream.of(rawType.getEnumConstants())
+            .map(Object::getClass)
+            .collect(Collectors.toUnmodifiableSet())
+        : Set.of(rawType);
   }
 
   /**
@@ -82,6 +114,10 @@ public final class CompositeShape implements Shape {
 
   Object withArgument(Object message, Object argument) {
     return requireNonNull(access).withArgument(message, argument);
+  }
+
+  @Nullable Object replyTo(Object message) {
+    return requireNonNull(access).replyTo(message);
   }
 
   @Nullable Object argument(Object message) {

@@ -3,13 +3,30 @@ package io.actormesh.runtime.contract;
 import io.actormesh.runtime.contract.ContractException.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A collector for the problems found while a protocol is being read. */
 final class ContractFindings {
   private final List<Finding> findings = new ArrayList<>();
 
+  private String alternative = "";
+
+  /**
+   * Runs a task, and appends a second way to fix them to the problems that it finds. An inner
+   * alternative replaces an outer one.
+   */
+  <T> T withAlternative(String fix, Supplier<T> task) {
+    String outer = alternative;
+    alternative = fix.isEmpty() ? "" : "; or, " + fix;
+    try {
+      return task.get();
+    } finally {
+      alternative = outer;
+    }
+  }
+
   void add(String where, String problem, String fix) {
-    Finding finding = new Finding(where, problem, fix);
+    Finding finding = new Finding(where, problem, fix + alternative);
     if (!findings.contains(finding)) {
       findings.add(finding);
     }

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Other names under which a type, record component or enum constant may have been stored in events,
- * snapshots, durable state and reminders. Values are read under any of these names, and written
- * under the current one.
+ * Other names under which a type, record component, field or enum constant may have been stored in
+ * events, snapshots, durable state and reminders. Values are read under any of these names, and
+ * written under the current one.
  *
  * <pre>{@code
  * @FormerName("Paid")

@@ -21,11 +21,11 @@ public final class FormerNames {
     return of(type).stream().map(WireNames::kebab).toList();
   }
 
-  /** Returns the former names of a record component. */
-  public static List<String> ofComponent(Class<?> record, String component) {
-    return Arrays.stream(record.getRecordComponents())
-        .filter(each -> each.getName().equals(component))
-        .flatMap(each -> of(each).stream())
+  /** Returns the former names of the component at the given position. */
+  public static List<String> ofComponent(CompositeShape shape, int component) {
+    return shape.declaration(component).annotations().stream()
+        .filter(FormerName.class::isInstance)
+        .flatMap(former -> Arrays.stream(((FormerName) former).value()))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Source;
@@ -34,6 +35,8 @@ public final class Operation<C> {
   private final OperationSettings settings;
   private final List<Field> fields;
   private final String schema;
+  private final boolean usesReferences;
+  private boolean usedAsReply;
 
   /** The reply of an operation: none, a single value or a stream of elements. */
   record Reply(
@@ -58,6 +61,7 @@ public final class Operation<C> {
             .map(c -> new Field(c.name(), c.type(), c.required(), c.index()))
             .toList();
     this.schema = SchemaText.of(this);
+    this.usesReferences = shapes().stream().anyMatch(Shapes::hasReference);
   }
 
   /** Returns the operation's name, which is used on the wire and, by convention, in URLs. */
@@ -65,7 +69,7 @@ public final class Operation<C> {
     return settings.name();
   }
 
-  /** Returns the record class of this operation's message. */
+  /** Returns the class of this operation's message. */
   public Class<? extends C> messageType() {
     return messageType;
   }
@@ -148,6 +152,55 @@ public final class Operation<C> {
   /** Returns whether the operation is hidden from HTTP clients. */
   public boolean internal() {
     return settings.internal();
+  }
+
+  /**
+   * Returns whether the message, the reply or a stream element can contain an {@code ActorRef}
+   * other than the reply reference. Such an operation cannot be exposed over HTTP.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean usesReferences() {
+    return usesReferences;
+  }
+
+  /**
+   * Returns whether exposing the service gives this operation a default HTTP route.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean hasDefaultRoute() {
+    return !internal() && !usesReferences && !usedAsReply;
+  }
+
+  /**
+   * Records that the message type is the reply of another operation. Called before the contract is
+   * published.
+   */
+  void markReplyType() {
+    usedAsReply = true;
+  }
+
+  /**
+   * Returns the shapes of the message, the reply and the stream elements.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<Shape> shapes() {
+    return Stream.of(Optional.<Shape>of(message), reply(), replyElement(), argumentElement())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Returns the reply reference of the message, or null if the operation is one-way or the
+   * reference is null.
+   */
+  public @Nullable ActorRef<?> replyTo(C message) {
+    return (ActorRef<?>) this.message.replyTo(requireNonNull(message));
   }
 
   /**

@@ -1,26 +1,30 @@
 package io.actormesh.runtime.contract;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.call.Priority;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A builder for the settings of an operation that its message record cannot express, such as the
+ * A builder for the settings of an operation that its message type cannot express, such as the
  * name, deadline and idempotence. This class is not thread-safe.
  */
 public final class OperationBuilder {
   private @Nullable String name;
   private boolean idempotent;
   private boolean internal;
+  private boolean oneWay;
+  private @Nullable String replyField;
   private @Nullable Duration deadline;
   private @Nullable Priority priority;
 
   OperationBuilder() {}
 
   /**
-   * Sets the operation's name on the wire. The default is the record's simple name in kebab case;
-   * for example, {@code ReserveStock} becomes {@code reserve-stock}.
+   * Sets the operation's name on the wire. The default is the message type's simple name in kebab
+   * case; for example, {@code ReserveStock} becomes {@code reserve-stock}.
    *
    * @param operationName the name, which must match {@code [a-z][a-z0-9-]{0,62}}
    */
@@ -69,7 +73,47 @@ public final class OperationBuilder {
     return this;
   }
 
+  /**
+   * Declares that the message has no reply, although it contains an {@code ActorRef}. Use this
+   * method for a message such as {@code Subscribe(ActorRef<Item> subscriber)}, whose reference
+   * receives any number of messages or identifies the sender. By default, the only {@code ActorRef}
+   * of a message is its reply reference, which accepts one message.
+   *
+   * <p>Messages sent to such a reference use Pekko remoting. They are delivered at most once,
+   * without the mesh's retries, deadlines, limits and access rules. The operation cannot be exposed
+   * over HTTP.
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder oneWay() {
+    oneWay = true;
+    return this;
+  }
+
+  /**
+   * Names the reply reference of a message that has several {@code ActorRef}s. The default is
+   * {@code replyTo}. The other references behave as described for {@link #oneWay()}.
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder replyTo(String field) {
+    replyField = requireNonNull(field, "field");
+    return this;
+  }
+
+  boolean isOneWay() {
+    return oneWay;
+  }
+
+  @Nullable String replyField() {
+    return replyField;
+  }
+
   OperationSettings settingsFor(Class<?> messageType, ContractFindings findings) {
+    if (oneWay && replyField != null) {
+      findings.add(
+          messageType.getSimpleName(),
+          "the operation is declared with both oneWay() and replyTo(\"" + replyField + "\")",
+          "remove one of them");
+    }
     String effectiveName = name == null ? WireNames.kebab(messageType.getSimpleName()) : name;
     if (!WireNames.isValid(effectiveName)) {
       findings.add(

@@ -17,14 +17,17 @@ final class OperationTable<C> {
 
   OperationTable(String service, List<Operation<C>> all) {
     this.service = service;
-    int size = Integer.highestOneBit(Math.max(1, all.size() * 2 - 1)) * 2;
+    int count = all.stream().mapToInt(operation -> operation.message().valueClasses().size()).sum();
+    int size = Integer.highestOneBit(Math.max(1, count * 2 - 1)) * 2;
     this.mask = size - 1;
     this.classes = new @Nullable Class<?>[size];
     @Nullable Operation<C>[] slots = newSlots(size);
     for (Operation<C> operation : all) {
-      int slot = findFreeSlot(operation.messageType());
-      classes[slot] = operation.messageType();
-      slots[slot] = operation;
+      for (Class<?> type : operation.message().valueClasses()) {
+        int slot = findFreeSlot(type);
+        classes[slot] = type;
+        slots[slot] = operation;
+      }
     }
     this.operations = java.util.Arrays.asList(slots);
   }
@@ -64,6 +67,7 @@ final class OperationTable<C> {
         operations.stream()
             .filter(java.util.Objects::nonNull)
             .map(String::valueOf)
+            .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
     return new IllegalArgumentException(
@@ -73,6 +77,7 @@ final class OperationTable<C> {
             + service
             + "': "
             + operationNames
-            + ")");
+            + "). If it is declared outside the protocol's top-level class, list it with"
+            + " including(...) on the contract builder");
   }
 }

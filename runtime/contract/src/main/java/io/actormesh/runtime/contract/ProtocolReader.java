@@ -1,6 +1,5 @@
 package io.actormesh.runtime.contract;
 
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -10,114 +9,101 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A reader that derives the operations of a contract from its protocol interface. */
+/** A reader that derives the operations of a contract from its protocol. */
 final class ProtocolReader<C> {
   private final Class<C> protocol;
   private final Map<Class<?>, OperationBuilder> settings;
-  private final Set<Class<?>> internal;
+  private final ContractTypes types;
   private final ContractFindings findings;
+  private final Subtypes subtypes;
   private final ShapeReader shapes;
   private final StreamReader streams;
   private final ReplyReader replies;
 
   ProtocolReader(
+      String service,
       Class<C> protocol,
       Map<Class<?>, OperationBuilder> settings,
-      Set<Class<?>> internal,
+      ContractTypes types,
       ContractFindings findings) {
     this.protocol = protocol;
     this.settings = settings;
-    this.internal = internal;
+    this.types = types;
     this.findings = findings;
-    this.shapes = new ShapeReader(findings);
+    this.subtypes = new Subtypes(List.of(protocol), types.included());
+    this.shapes = new ShapeReader(service, subtypes, types, findings);
     this.streams = new StreamReader(shapes, findings);
     this.replies = new ReplyReader(shapes, streams, findings);
   }
 
   List<Operation<C>> read() {
-    if (!(protocol.isInterface() && protocol.isSealed())) {
+    if (!PlainClasses.isSupported(protocol)) {
       findings.add(
           protocol.getSimpleName(),
-          "the protocol is not a sealed interface",
-          "declare `sealed interface "
-              + protocol.getSimpleName()
-              + "` and implement it with records");
+          "the type cannot be a protocol",
+          "declare an interface, and implement it with one record or class for each message");
       return List.of();
     }
-    Set<Class<?>> messages = new LinkedHashSet<>();
-    collect(protocol, messages);
+    Set<Class<?>> messages = new LinkedHashSet<>(subtypes.messagesOf(protocol, types.internal()));
     checkSettings(messages);
     List<Operation<C>> operations = new ArrayList<>();
     for (Class<?> message : messages) {
-      readOperation(message).ifPresent(operations::add);
+      findings
+          .withAlternative(internalAdvice(message), () -> readOperation(message))
+          .ifPresent(operations::add);
     }
     shapes.checkRecursion();
     checkNames(operations);
+    checkListedTypes();
     if (messages.isEmpty()) {
       findings.add(
           protocol.getSimpleName(),
           "the protocol has no operations",
-          "add a message record that implements it");
+          "add a message type that implements it and is not private; list types that are declared"
+              + " in other files with including(...)");
     }
+    markReplyTypes(operations);
     return operations;
   }
 
-  private void collect(Class<?> sealed, Set<Class<?>> messages) {
-    for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-      if (isInternal(permitted)) {
-        continue;
-      }
-      if (permitted.isInterface() && permitted.isSealed()) {
-        collect(permitted, messages);
-      } else if (permitted.isRecord()) {
-        messages.add(permitted);
-      } else {
-        reportInvalidSubtype(permitted);
-      }
-    }
-  }
-
-  private boolean isInternal(Class<?> permitted) {
-    return internal.contains(permitted)
-        || (permitted.isInterface() && permitted.getSimpleName().equals("Internal"));
-  }
-
-  private void reportInvalidSubtype(Class<?> permitted) {
-    String name = permitted.getSimpleName();
-    findings.add(
-        name,
-        permitted.isInterface()
-            ? "the interface is not sealed"
-            : "the message type is not a record",
-        (permitted.isInterface() ? "make it sealed" : "make it a record")
-            + ", or, if no other service sends it, declare it with .internal("
-            + name
-            + ".class) or nest it under `sealed interface Internal`");
+  /**
+   * Returns the advice for a message that cannot be carried. Protocols that were not written as
+   * contracts often contain adapter messages.
+   */
+  private String internalAdvice(Class<?> message) {
+    return protocol.isSealed() && message.isRecord()
+        ? ""
+        : "if no other service sends "
+            + message.getSimpleName()
+            + ", declare it with internal("
+            + message.getSimpleName()
+            + ".class)";
   }
 
   private Optional<Operation<C>> readOperation(Class<?> type) {
     Class<? extends C> message = type.asSubclass(protocol);
-    OperationSettings operationSettings =
-        settings.getOrDefault(message, new OperationBuilder()).settingsFor(message, findings);
+    OperationBuilder builder = settings.getOrDefault(message, new OperationBuilder());
+    OperationSettings operationSettings = builder.settingsFor(message, findings);
     if (!checkDeclaration(message)) {
       return Optional.empty();
     }
+    TypeLayout layout = TypeLayout.of(message);
+    List<Property> properties = layout.properties();
     SuppliedComponents supplied =
-        new SuppliedComponents(replies.indexIn(message), streams.indexIn(message));
-    Optional<Operation.Reply> reply = replies.read(message, supplied.reply());
-    Optional<Operation.Argument> argument = streams.readArgument(message, supplied);
-    CompositeShape shape = shapes.readMessage(message, supplied);
+        new SuppliedComponents(
+            replies.indexIn(message, properties, builder), streams.indexIn(message, properties));
+    Optional<Operation.Reply> reply = replies.read(message, properties, supplied.reply());
+    Optional<Operation.Argument> argument = streams.readArgument(message, properties, supplied);
+    CompositeShape shape = shapes.readMessage(message, layout, supplied);
     return reply.map(
         replySpec -> new Operation<>(message, shape, replySpec, argument, operationSettings));
   }
 
   private boolean checkDeclaration(Class<?> message) {
     String name = message.getSimpleName();
-    if (Modifier.isPrivate(message.getModifiers())) {
-      findings.add(
-          name,
-          "the message type is private, so callers cannot send it",
-          "make it public, or declare it with .internal(" + name + ".class)");
+    if (!PlainClasses.isSupported(message)) {
+      UnsupportedType.report(message, name, findings);
+      return false;
     }
     if (message.getTypeParameters().length > 0) {
       findings.add(
@@ -125,6 +111,48 @@ final class ProtocolReader<C> {
       return false;
     }
     return true;
+  }
+
+  /**
+   * Marks the one-way messages that are also reply types. Actors implement their protocol with a
+   * reply type in order to receive it, not to offer it to HTTP clients. Settings for the operation
+   * show that it is intended.
+   */
+  private void markReplyTypes(List<Operation<C>> operations) {
+    List<Class<?>> replyTypes =
+        operations.stream()
+            .flatMap(operation -> operation.reply().stream())
+            .<Class<?>>map(Shape::rawType)
+            .filter(type -> type != protocol)
+            .toList();
+    operations.stream()
+        .filter(operation -> operation.oneWay() && !settings.containsKey(operation.messageType()))
+        .filter(
+            operation ->
+                replyTypes.stream()
+                    .anyMatch(type -> type.isAssignableFrom(operation.messageType())))
+        .forEach(Operation::markReplyType);
+  }
+
+  private void checkListedTypes() {
+    types.included().stream()
+        .filter(type -> !subtypes.wasReached(type))
+        .forEach(
+            type ->
+                findings.add(
+                    type.getSimpleName(),
+                    "the type is listed in including(...), but is not a subtype of the protocol or"
+                        + " of a type that the protocol uses",
+                    "remove it from including(...)"));
+    types.excludedFromReferences().stream()
+        .filter(type -> !shapes.isSentToReference(type))
+        .forEach(
+            type ->
+                findings.add(
+                    type.getSimpleName(),
+                    "the type is listed in excludeFromReferences(...), but no ActorRef of the"
+                        + " contract accepts it",
+                    "remove it from excludeFromReferences(...)"));
   }
 
   private void checkSettings(Set<Class<?>> messages) {

@@ -3,15 +3,13 @@ package io.actormesh.runtime.contract;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Method handles for creating records and reading their components. */
+/**
+ * Method handles for creating the values of a {@link CompositeShape} and reading their components.
+ */
 final class RecordAccess {
   private static final MethodHandle RETURN_NULL =
       MethodHandles.dropArguments(MethodHandles.constant(Object.class, null), 0, Object.class);
@@ -20,7 +18,14 @@ final class RecordAccess {
   private final MethodHandle replyToReplacer; // (Object message, Object replyTo) -> Object
   private final MethodHandle argumentReplacer; // (Object message, Object argument) -> Object
   private final MethodHandle argument; // (Object message) -> Object
+  private final MethodHandle replyTo; // (Object message) -> Object
   private final MethodHandle[] getters; // (Object record) -> Object
+  private final boolean hasReply;
+
+  /**
+   * Whether the constructor has rejected a null reply reference, as every Kotlin constructor does.
+   */
+  private volatile boolean needsReplyTo;
 
   private RecordAccess(
       MethodHandle constructor,
@@ -30,10 +35,9 @@ final class RecordAccess {
     this.constructor = constructor;
     this.replyToReplacer = copies.replacing(supplied.reply());
     this.argumentReplacer = copies.replacing(supplied.argument());
-    this.argument =
-        supplied.argument() == SuppliedComponents.NONE
-            ? RETURN_NULL
-            : accessors.get(supplied.argument()).asType(MethodType.genericMethodType(1));
+    this.argument = getter(accessors, supplied.argument());
+    this.replyTo = getter(accessors, supplied.reply());
+    this.hasReply = supplied.reply() != SuppliedComponents.NONE;
     this.getters =
         IntStream.range(0, accessors.size())
             .filter(i -> !supplied.contains(i))
@@ -41,22 +45,57 @@ final class RecordAccess {
             .toArray(MethodHandle[]::new);
   }
 
+  private static MethodHandle getter(List<MethodHandle> accessors, int index) {
+    return index == SuppliedComponents.NONE
+        ? RETURN_NULL
+        : accessors.get(index).asType(MethodType.genericMethodType(1));
+  }
+
   /**
-   * Creates the method handles for a record class.
+   * Creates the method handles for a layout.
    *
    * @throws ReflectiveOperationException if the constructor or an accessor cannot be looked up
    * @throws java.lang.reflect.InaccessibleObjectException if the record's module does not open its
    *     package
    */
-  static RecordAccess of(Class<?> type, SuppliedComponents supplied)
+  static RecordAccess of(TypeLayout layout, SuppliedComponents supplied)
       throws ReflectiveOperationException {
-    MethodHandle canonical = canonicalConstructor(type);
-    List<MethodHandle> all = accessors(type);
+    MethodHandle canonical = layout.creator();
+    List<MethodHandle> all = layout.getters();
     return new RecordAccess(
         spread(canonical, supplied), all, new RecordCopyHandles(canonical, all), supplied);
   }
 
+  /**
+   * Creates an instance. A null reply reference is replaced by a placeholder if the constructor
+   * does not accept null.
+   */
   Object create(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object streamed) {
+    if (replyTo != null || !hasReply) {
+      return construct(values, replyTo, streamed);
+    }
+    if (needsReplyTo) {
+      return construct(values, PlaceholderRef.INSTANCE, streamed);
+    }
+    try {
+      return construct(values, null, streamed);
+    } catch (RuntimeException | AssertionError rejected) {
+      Object created = construct(values, PlaceholderRef.INSTANCE, streamed);
+      needsReplyTo = true;
+      return created;
+    }
+  }
+
+  @Nullable Object replyTo(Object message) {
+    try {
+      return (Object) replyTo.invokeExact(message);
+    } catch (Throwable thrown) {
+      throw unchecked(thrown);
+    }
+  }
+
+  private Object construct(
+      @Nullable Object[] values, @Nullable Object replyTo, @Nullable Object streamed) {
     try {
       return (Object) constructor.invokeExact(replyTo, streamed, values);
     } catch (Throwable thrown) {
@@ -96,31 +135,6 @@ final class RecordAccess {
     }
   }
 
-  private static MethodHandle canonicalConstructor(Class<?> type)
-      throws ReflectiveOperationException {
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types = new Class<?>[components.length];
-    for (int i = 0; i < types.length; i++) {
-      types[i] = components[i].getType();
-    }
-    Constructor<?> constructor = type.getDeclaredConstructor(types);
-    constructor.setAccessible(true);
-    return MethodHandles.lookup().unreflectConstructor(constructor);
-  }
-
-  private static List<MethodHandle> accessors(Class<?> type) throws ReflectiveOperationException {
-    List<MethodHandle> accessors = new ArrayList<>();
-    for (RecordComponent component : type.getRecordComponents()) {
-      Method accessor = component.getAccessor();
-      accessor.setAccessible(true);
-      accessors.add(
-          MethodHandles.lookup()
-              .unreflect(accessor)
-              .asType(MethodType.methodType(component.getType(), Object.class)));
-    }
-    return accessors;
-  }
-
   private static MethodHandle spread(MethodHandle canonical, SuppliedComponents supplied) {
     int arity = canonical.type().parameterCount();
     MethodHandle reordered =
@@ -151,6 +165,6 @@ final class RecordAccess {
     }
     return thrown instanceof RuntimeException runtime
         ? runtime
-        : new IllegalStateException("The record's constructor threw a checked exception", thrown);
+        : new IllegalStateException("The constructor threw a checked exception", thrown);
   }
 }

@@ -2,7 +2,7 @@ package io.actormesh.runtime.contract;
 
 /** The kind of reply that an operation sends. */
 public enum ReplyKind {
-  /** No reply: the message has no {@code ActorRef} component, so the operation is one-way. */
+  /** No reply: the message has no reply reference, so the operation is one-way. */
   NONE,
   /** A reply of type {@code R}: the message has an {@code ActorRef<R>} component. */
   PLAIN,

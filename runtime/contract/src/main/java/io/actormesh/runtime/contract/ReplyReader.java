@@ -1,10 +1,9 @@
 package io.actormesh.runtime.contract;
 
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.apache.pekko.pattern.StatusReply;
 
 /** A reader that finds the reply reference of a message and determines the reply type. */
@@ -19,30 +18,47 @@ final class ReplyReader {
     this.findings = findings;
   }
 
-  /** Returns the index of the message's reply reference, or {@link SuppliedComponents#NONE}. */
-  int indexIn(Class<?> message) {
-    RecordComponent[] components = message.getRecordComponents();
-    int[] refs =
-        IntStream.range(0, components.length)
-            .filter(i -> CompositeReader.isActorRef(components[i].getGenericType()))
-            .toArray();
-    for (int i = 1; i < refs.length; i++) {
-      findings.add(
-          message.getSimpleName() + "." + components[refs[i]].getName(),
-          "the message has another ActorRef in addition to " + components[refs[0]].getName(),
-          "keep a single reply reference; merge the replies into one record or a sealed reply"
-              + " type");
+  /**
+   * Returns the index of the message's reply reference, or {@link SuppliedComponents#NONE}. Unless
+   * the contract specifies it, the reply reference is the only {@code ActorRef} of the message, or
+   * else the one named {@code replyTo}.
+   */
+  int indexIn(Class<?> message, List<Property> properties, OperationBuilder settings) {
+    List<Property> refs = properties.stream().filter(Property::isActorRef).toList();
+    String declared = settings.replyField();
+    if (settings.isOneWay() || (declared == null && refs.isEmpty())) {
+      return SuppliedComponents.NONE;
     }
-    return refs.length == 0 ? SuppliedComponents.NONE : refs[0];
+    if (declared == null && refs.size() == 1) {
+      return properties.indexOf(refs.get(0));
+    }
+    List<String> names = refs.stream().map(Property::name).toList();
+    int position = names.indexOf(declared == null ? "replyTo" : declared);
+    if (position >= 0) {
+      return properties.indexOf(refs.get(position));
+    }
+    String name = message.getSimpleName();
+    findings.add(
+        name,
+        declared == null
+            ? "the message has several ActorRefs " + names + ", and none is named replyTo"
+            : "the reply reference '"
+                + declared
+                + "' is not one of the message's ActorRefs "
+                + names,
+        "name the reply reference with operation("
+            + name
+            + ".class, op -> op.replyTo(\"…\")), or use op.oneWay() if the message has no reply");
+    return SuppliedComponents.NONE;
   }
 
-  Optional<Operation.Reply> read(Class<?> message, int index) {
+  Optional<Operation.Reply> read(Class<?> message, List<Property> properties, int index) {
     if (index == SuppliedComponents.NONE) {
       return Optional.of(new Operation.Reply(ReplyKind.NONE, null, null, null));
     }
-    RecordComponent component = message.getRecordComponents()[index];
-    String location = message.getSimpleName() + "." + component.getName();
-    Optional<Type> replyType = firstTypeArgument(component.getGenericType(), location);
+    Property component = properties.get(index);
+    String location = message.getSimpleName() + "." + component.name();
+    Optional<Type> replyType = firstTypeArgument(component.type(), location);
     if (replyType.isPresent() && TypeResolver.rawOf(replyType.get()) == StatusReply.class) {
       return firstTypeArgument(replyType.get(), location)
           .flatMap(type -> reply(ReplyKind.STATUS, type, location));
@@ -63,7 +79,7 @@ final class ReplyReader {
 
   private Optional<Type> firstTypeArgument(Type generic, String location) {
     if (generic instanceof ParameterizedType parameterized) {
-      return Optional.of(parameterized.getActualTypeArguments()[0]);
+      return Optional.of(TypeResolver.boundOf(parameterized.getActualTypeArguments()[0]));
     }
     findings.add(
         location,

@@ -10,6 +10,10 @@ record ResolvedType(Class<?> raw, List<ResolvedType> arguments) {
     return 1 + arguments.stream().mapToInt(ResolvedType::depth).max().orElse(0);
   }
 
+  String qualifiedName() {
+    return raw.getName() + arguments.stream().map(ResolvedType::qualifiedName).toList();
+  }
+
   @Override
   public String toString() {
     return arguments.isEmpty()

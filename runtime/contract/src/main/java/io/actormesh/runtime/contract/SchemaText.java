@@ -68,6 +68,9 @@ final class SchemaText {
       text.append("map[");
       append(entries.key());
       append(",", entries.value());
+    } else if (shape instanceof Shape.Reference reference) {
+      text.append(reference.status() ? "status-ref" : "ref");
+      reference.message().ifPresent(message -> append("[", message));
     } else if (shape instanceof Shape.Nothing) {
       text.append("nothing");
     } else {

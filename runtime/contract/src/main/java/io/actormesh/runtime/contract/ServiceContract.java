@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,12 +15,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The name and protocol of a service. A contract is derived from an ordinary Pekko Typed protocol,
- * that is, a sealed interface of records. A record with an {@code ActorRef<R>} component is a
- * request-reply operation, a record with an {@code ActorRef<StatusReply<R>>} component can also
- * reply with an error, and a record with neither is a one-way operation. Nested sealed interfaces
- * are flattened. Messages under a nested interface named {@code Internal}, and messages passed to
- * {@link Builder#internal}, are not operations: they are never serialized and may contain any type.
+ * The name and protocol of a service. A contract is derived from an ordinary Pekko Typed protocol:
+ * an interface or class whose subtypes are the messages. A sealed interface of records is the
+ * recommended style, but open interfaces, plain classes, enums and Kotlin data classes are also
+ * supported. A message with an {@code ActorRef<R>} is a request-reply operation, a message with an
+ * {@code ActorRef<StatusReply<R>>} can also reply with an error, and a message with neither is a
+ * one-way operation. See {@link OperationBuilder#oneWay()} for a reference that is not a reply.
+ *
+ * <p>Private messages, messages under an interface named {@code Internal}, and messages passed to
+ * {@link Builder#internal} are not operations: they are never serialized and may contain any type.
  *
  * <p>A reply of type {@code Source<T, NotUsed>} (Java DSL) is a stream of {@code T}. A
  * request-reply message may also have one {@code Source<T, NotUsed>} component, which streams
@@ -29,11 +33,11 @@ import java.util.stream.Collectors;
  * <p>The supported component types are primitives and their wrappers, {@code String}, enums, {@code
  * BigDecimal}, {@code BigInteger}, {@code UUID}, the {@code java.time} value types, primitive
  * arrays (note that records compare arrays by identity), {@code Optional}, {@code List}, {@code
- * Set}, {@code Map} (keyed by string, enum, number or UUID), records of supported types, including
- * generic records, and sealed interfaces of records. A record may contain itself through an {@code
- * Optional} or a collection.
+ * Set}, {@code Map} (keyed by string, enum, number or UUID), {@code ActorRef}, records and plain
+ * classes of supported types, including generic ones, and interfaces or abstract classes that they
+ * implement. A record may contain itself through an {@code Optional} or a collection.
  *
- * <p>By default, an operation is named after its record in kebab case; for example, {@code
+ * <p>By default, an operation is named after its message type in kebab case; for example, {@code
  * ReserveStock} becomes {@code reserve-stock}. Fields may be added or removed during a rolling
  * upgrade: a missing field is decoded as null, zero or empty.
  *
@@ -84,7 +88,7 @@ public final class ServiceContract<C> {
     return name;
   }
 
-  /** Returns the sealed interface from which this contract was derived. */
+  /** Returns the type from which this contract was derived. */
   public Class<C> protocol() {
     return protocol;
   }
@@ -132,6 +136,8 @@ public final class ServiceContract<C> {
     private final Class<C> protocol;
     private final Map<Class<?>, OperationBuilder> settings = new HashMap<>();
     private final Set<Class<?>> internal = new HashSet<>();
+    private final Set<Class<?>> included = new LinkedHashSet<>();
+    private final Set<Class<?>> excludedFromReferences = new LinkedHashSet<>();
 
     private Builder(String name, Class<C> protocol) {
       this.name = requireNonNull(name);
@@ -159,6 +165,31 @@ public final class ServiceContract<C> {
     }
 
     /**
+     * Lists implementations of open interfaces or classes that cannot be discovered.
+     * Implementations are discovered if they are nested in the same top-level class as their
+     * supertype, the protocol or a listed type.
+     *
+     * @param types messages of the protocol, or subtypes of a type that a message or reply contains
+     */
+    @CanIgnoreReturnValue
+    public Builder<C> including(Class<?>... types) {
+      included.addAll(List.of(types));
+      return this;
+    }
+
+    /**
+     * Lists messages that the mesh does not serialize when they are sent to an {@code ActorRef}
+     * that a message or reply contains. They may contain any type. They reach an actor on another
+     * node only if they have a Pekko serialization binding. Private and internal messages need not
+     * be listed.
+     */
+    @CanIgnoreReturnValue
+    public Builder<C> excludeFromReferences(Class<?>... types) {
+      excludedFromReferences.addAll(List.of(types));
+      return this;
+    }
+
+    /**
      * Reads and validates the protocol, and returns the contract.
      *
      * @throws ContractException if the name, protocol or settings are invalid; the exception lists
@@ -173,7 +204,13 @@ public final class ServiceContract<C> {
             "use at most 63 lowercase letters, digits and hyphens, starting with a letter");
       }
       List<Operation<C>> operations =
-          new ProtocolReader<>(protocol, settings, internal, findings).read();
+          new ProtocolReader<>(
+                  name,
+                  protocol,
+                  settings,
+                  new ContractTypes(included, internal, excludedFromReferences),
+                  findings)
+              .read();
       findings.throwIfAny(name);
       return new ServiceContract<>(name, protocol, operations);
     }

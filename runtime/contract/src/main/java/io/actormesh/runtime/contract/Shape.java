@@ -1,6 +1,8 @@
 package io.actormesh.runtime.contract;
 
 import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,6 +21,7 @@ public sealed interface Shape
         Shape.Items,
         Shape.Entries,
         Shape.Nothing,
+        Shape.Reference,
         CompositeShape,
         UnionShape {
 
@@ -57,7 +60,7 @@ public sealed interface Shape
   record Maybe(Shape value) implements Shape {
     @Override
     public Class<?> rawType() {
-      return java.util.Optional.class;
+      return Optional.class;
     }
   }
 
@@ -89,4 +92,19 @@ public sealed interface Shape
    * @param instance the singleton instance of that class
    */
   record Nothing(Class<?> rawType, Object instance) implements Shape {}
+
+  /**
+   * An {@code ActorRef} other than the reply reference of a call.
+   *
+   * @param message the shape of the messages that the reference accepts, or empty if their
+   *     serialization is left to Pekko
+   * @param status whether the messages are wrapped in a {@code StatusReply}
+   * @param id identifies the service and the message type among the contracts of a node
+   */
+  record Reference(Optional<Shape> message, boolean status, String id) implements Shape {
+    @Override
+    public Class<?> rawType() {
+      return ActorRef.class;
+    }
+  }
 }

@@ -2,29 +2,49 @@ package io.actormesh.runtime.contract;
 
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.jspecify.annotations.Nullable;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** A reader that derives a {@link Shape} from a Java type. Each contract uses its own instance. */
 final class ShapeReader {
   private final ContractFindings findings;
   private final TypeResolver resolver;
-  private final Map<ResolvedType, Shape> shapesByType = new LinkedHashMap<>();
-  private final CompositeReader composites;
-  private final UnionReader unions;
+  private final Map<ResolvedType, UnionShape> unions = new LinkedHashMap<>();
+  private final Map<ResolvedType, CompositeShape> composites = new LinkedHashMap<>();
+  private final CompositeReader compositeReader;
+  private final Subtypes subtypes;
+  private final Optional<ReferenceReader> references;
 
-  ShapeReader(ContractFindings findings) {
+  /** Creates a reader for stored types, which cannot contain actor references. */
+  ShapeReader(Subtypes subtypes, ContractFindings findings) {
+    this(subtypes, findings, self -> Optional.empty());
+  }
+
+  /** Creates a reader for the messages of a service. */
+  ShapeReader(String service, Subtypes subtypes, ContractTypes types, ContractFindings findings) {
+    this(
+        subtypes,
+        findings,
+        self -> Optional.of(new ReferenceReader(service, self, subtypes, types, findings)));
+  }
+
+  private ShapeReader(
+      Subtypes subtypes,
+      ContractFindings findings,
+      Function<ShapeReader, Optional<ReferenceReader>> references) {
     this.findings = findings;
+    this.subtypes = subtypes;
     this.resolver = new TypeResolver(findings);
-    this.composites = new CompositeReader(this, findings);
-    this.unions = new UnionReader(this, findings);
+    this.compositeReader = new CompositeReader(this, resolver, findings);
+    this.references = references.apply(this);
   }
 
   /**
@@ -32,20 +52,28 @@ final class ShapeReader {
    * NotUsed} are allowed and represent an empty value.
    */
   Optional<Shape> readReply(Type type, String location) {
-    if (type == Done.class) {
+    return resolver
+        .resolve(TypeResolver.boundOf(type), Map.of(), location)
+        .flatMap(resolved -> readReply(resolved, location));
+  }
+
+  Optional<Shape> readReply(ResolvedType type, String location) {
+    if (type.raw() == Done.class) {
       return Optional.of(new Shape.Nothing(Done.class, Done.getInstance()));
     }
-    if (type == NotUsed.class) {
+    if (type.raw() == NotUsed.class) {
       return Optional.of(new Shape.Nothing(NotUsed.class, NotUsed.getInstance()));
     }
-    return read(type, Map.of(), location);
+    return read(type, location);
   }
 
   /**
    * Reads the shape of a type. If the type is not supported, records a finding and returns empty.
    */
   Optional<Shape> read(Type type, Map<TypeVariable<?>, ResolvedType> variables, String location) {
-    return resolve(type, variables, location).flatMap(resolved -> read(resolved, location));
+    return resolver
+        .resolve(type, variables, location)
+        .flatMap(resolved -> read(resolved, location));
   }
 
   /**
@@ -55,7 +83,8 @@ final class ShapeReader {
    */
   Optional<Shape> readComponent(
       Type type, Map<TypeVariable<?>, ResolvedType> variables, String location) {
-    return resolve(type, variables, location)
+    return resolver
+        .resolve(type, variables, location)
         .flatMap(
             resolved ->
                 isNestedOptional(resolved)
@@ -64,20 +93,15 @@ final class ShapeReader {
                     : read(resolved, location));
   }
 
-  private Optional<ResolvedType> resolve(
-      Type type, Map<TypeVariable<?>, ResolvedType> variables, String location) {
-    if (CompositeReader.isActorRef(type) || StreamTypes.isSource(type)) {
-      UnsupportedType.report(TypeResolver.rawOf(type), location, findings);
-      return Optional.empty();
-    }
-    return resolver.resolve(type, variables, location);
+  CompositeShape readMessage(Class<?> message, TypeLayout layout, SuppliedComponents supplied) {
+    CompositeShape shape = new CompositeShape(message);
+    compositeReader.completeMessage(shape, layout, supplied, message.getSimpleName());
+    return shape;
   }
 
-  CompositeShape readMessage(Class<?> message, SuppliedComponents supplied) {
-    CompositeShape shape = new CompositeShape(message);
-    composites.completeMessage(
-        shape, new ResolvedType(message, List.of()), supplied, message.getSimpleName());
-    return shape;
+  /** Returns whether an {@code ActorRef} in the types read so far accepts messages of the type. */
+  boolean isSentToReference(Class<?> type) {
+    return references.filter(reader -> reader.accepts(type)).isPresent();
   }
 
   /**
@@ -85,8 +109,10 @@ final class ShapeReader {
    * types have been read.
    */
   void checkRecursion() {
-    NestingDepth depths = new NestingDepth(shapesByType.values());
-    for (Shape shape : shapesByType.values()) {
+    List<Shape> all = new ArrayList<>(unions.values());
+    all.addAll(composites.values());
+    NestingDepth depths = new NestingDepth(all);
+    for (Shape shape : all) {
       if (!depths.isFinite(shape)) {
         findings.add(
             shape.rawType().getSimpleName(),
@@ -107,7 +133,10 @@ final class ShapeReader {
     if (raw.isEnum()) {
       return Optional.of(enumShape(raw));
     }
-    if (raw == Optional.class || raw == List.class || raw == Set.class || raw == Map.class) {
+    if (raw == ActorRef.class && references.isPresent()) {
+      return references.get().read(type, location);
+    }
+    if (Containers.kindOf(raw).isPresent()) {
       return readContainer(type, location);
     }
     return readStructured(type, location);
@@ -119,7 +148,7 @@ final class ShapeReader {
   }
 
   private Optional<Shape> readContainer(ResolvedType type, String location) {
-    Class<?> raw = type.raw();
+    Class<?> raw = Containers.kindOf(type.raw()).orElseThrow();
     if (raw == Map.class) {
       return readMap(type, location);
     }
@@ -162,29 +191,41 @@ final class ShapeReader {
     return read(key, location).flatMap(k -> value.map(v -> new Shape.Entries(k, v)));
   }
 
+  /** Returns whether values of the type can have several classes that a contract can carry. */
+  boolean isUnion(Class<?> raw) {
+    return PlainClasses.isSupported(raw)
+        && (!PlainClasses.isConcrete(raw) || subtypes.of(raw).size() > 1);
+  }
+
   /**
-   * Reads the shape of a record or sealed interface. The shape is cached before it is completed,
+   * Reads the shape of a record, class or interface. The shape is cached before it is completed,
    * because the type may be recursive.
    */
   private Optional<Shape> readStructured(ResolvedType type, String location) {
-    @Nullable Shape cached = shapesByType.get(type);
-    if (cached != null) {
-      return Optional.of(cached);
+    if (!isUnion(type.raw())) {
+      return readComposite(type, location).map(Shape.class::cast);
     }
-    Class<?> raw = type.raw();
-    if (raw.isRecord()) {
-      CompositeShape shape = new CompositeShape(raw);
-      shapesByType.put(type, shape);
-      composites.complete(shape, type, location);
-      return Optional.of(shape);
+    UnionShape shape = unions.get(type);
+    if (shape == null) {
+      shape = new UnionShape(type.raw());
+      unions.put(type, shape);
+      new UnionReader(this, findings).complete(shape, type, subtypes.of(type.raw()), location);
     }
-    if (raw.isInterface() && raw.isSealed()) {
-      UnionShape shape = new UnionShape(raw);
-      shapesByType.put(type, shape);
-      unions.complete(shape, type, location);
-      return Optional.of(shape);
+    return Optional.of(shape);
+  }
+
+  /** Reads the shape of the direct instances of a record, class or enum. */
+  Optional<CompositeShape> readComposite(ResolvedType type, String location) {
+    if (!PlainClasses.isSupported(type.raw())) {
+      UnsupportedType.report(type.raw(), location, findings);
+      return Optional.empty();
     }
-    UnsupportedType.report(raw, location, findings);
-    return Optional.empty();
+    CompositeShape shape = composites.get(type);
+    if (shape == null) {
+      shape = new CompositeShape(type.raw());
+      composites.put(type, shape);
+      compositeReader.complete(shape, type, location);
+    }
+    return Optional.of(shape);
   }
 }

@@ -9,8 +9,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A type that a service's actors persist as events, snapshots or durable state. It follows the same
- * rules as a message: it is a record or a sealed interface of records, and fields may be added or
- * removed.
+ * rules as a message: fields may be added or removed. Unlike a message, it cannot contain an {@code
+ * ActorRef}.
  *
  * @param service the name of the service
  * @param name the name under which values are stored, derived from the type's simple name
@@ -27,7 +27,7 @@ public record StoredType(String service, String name, Shape shape) {
    */
   public static List<StoredType> of(String service, List<Class<?>> types) {
     ContractFindings findings = new ContractFindings();
-    ShapeReader shapes = new ShapeReader(findings);
+    ShapeReader shapes = new ShapeReader(new Subtypes(List.of(), types), findings);
     List<StoredType> stored = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Class<?> type : types) {

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.contract;
 
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
@@ -24,16 +24,15 @@ public final class StreamReader {
   }
 
   /** Returns the index of the message's streamed argument, or {@link SuppliedComponents#NONE}. */
-  int indexIn(Class<?> message) {
-    RecordComponent[] components = message.getRecordComponents();
+  int indexIn(Class<?> message, List<Property> components) {
     int[] sources =
-        IntStream.range(0, components.length)
-            .filter(i -> StreamTypes.isSource(components[i].getGenericType()))
+        IntStream.range(0, components.size())
+            .filter(i -> StreamTypes.isSource(components.get(i).type()))
             .toArray();
     for (int i = 1; i < sources.length; i++) {
       findings.add(
-          location(message, components[sources[i]]),
-          "the message has another Source in addition to " + components[sources[0]].getName(),
+          location(message, components.get(sources[i])),
+          "the message has another Source in addition to " + components.get(sources[0]).name(),
           "keep a single Source, and use a sealed interface of both element types as its element"
               + " type");
     }
@@ -44,11 +43,12 @@ public final class StreamReader {
    * Reads the streamed argument of a message. Returns empty if there is none or its type is not
    * supported.
    */
-  Optional<Operation.Argument> readArgument(Class<?> message, SuppliedComponents supplied) {
+  Optional<Operation.Argument> readArgument(
+      Class<?> message, List<Property> components, SuppliedComponents supplied) {
     if (supplied.argument() == SuppliedComponents.NONE) {
       return Optional.empty();
     }
-    RecordComponent component = message.getRecordComponents()[supplied.argument()];
+    Property component = components.get(supplied.argument());
     String location = location(message, component);
     if (supplied.reply() == SuppliedComponents.NONE) {
       findings.add(
@@ -57,8 +57,8 @@ public final class StreamReader {
           "add a reply, such as ActorRef<Done> replyTo, to signal that the stream has been"
               + " consumed");
     }
-    return readElementShape(component.getGenericType(), location)
-        .map(element -> new Operation.Argument(component.getName(), element));
+    return readElementShape(component.type(), location)
+        .map(element -> new Operation.Argument(component.name(), element));
   }
 
   /**
@@ -91,7 +91,7 @@ public final class StreamReader {
     }
   }
 
-  private static String location(Class<?> message, RecordComponent component) {
-    return message.getSimpleName() + "." + component.getName();
+  private static String location(Class<?> message, Property component) {
+    return message.getSimpleName() + "." + component.name();
   }
 }

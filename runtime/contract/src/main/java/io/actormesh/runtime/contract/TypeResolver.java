@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.pattern.StatusReply;
 
 /** A resolver that substitutes actual type arguments for type variables. */
 final class TypeResolver {
@@ -46,13 +48,65 @@ final class TypeResolver {
         : Object.class;
   }
 
-  static Map<TypeVariable<?>, ResolvedType> variablesOf(ResolvedType type) {
-    TypeVariable<?>[] declared = type.raw().getTypeParameters();
+  /**
+   * Returns the bound of a wildcard such as {@code ? extends Item} or {@code ? super Item}. Any
+   * other type is returned unchanged.
+   */
+  static Type boundOf(Type type) {
+    if (!(type instanceof WildcardType wildcard)) {
+      return type;
+    }
+    Type bound =
+        wildcard.getLowerBounds().length > 0
+            ? wildcard.getLowerBounds()[0]
+            : wildcard.getUpperBounds()[0];
+    return bound == Object.class ? type : bound;
+  }
+
+  /** Returns the values of the type variables of a type and of its superclasses. */
+  Map<TypeVariable<?>, ResolvedType> variablesOf(ResolvedType type, String location) {
     Map<TypeVariable<?>, ResolvedType> variables = new HashMap<>();
-    for (int i = 0; i < declared.length; i++) {
-      variables.put(declared[i], type.arguments().get(i));
+    bind(type, variables);
+    for (Class<?> current = type.raw();
+        PlainClasses.isApplicationType(current.getSuperclass());
+        current = current.getSuperclass()) {
+      if (current.getGenericSuperclass() instanceof ParameterizedType generic) {
+        resolve(generic, variables, location).ifPresent(parent -> bind(parent, variables));
+      }
     }
     return variables;
+  }
+
+  private static void bind(ResolvedType type, Map<TypeVariable<?>, ResolvedType> variables) {
+    TypeVariable<?>[] declared = type.raw().getTypeParameters();
+    for (int i = 0; i < type.arguments().size(); i++) {
+      variables.put(declared[i], type.arguments().get(i));
+    }
+  }
+
+  /**
+   * Returns the type arguments that a subtype passes to one of its supertypes, in terms of the
+   * subtype's own type variables.
+   */
+  static List<Type> argumentsOf(Class<?> subtype, Class<?> supertype) {
+    if (subtype == supertype) {
+      return List.<Type>of(subtype.getTypeParameters());
+    }
+    Type direct =
+        Stream.concat(
+                Stream.of(subtype.getGenericInterfaces()),
+                Stream.ofNullable(subtype.getGenericSuperclass()))
+            .filter(each -> supertype.isAssignableFrom(rawOf(each)))
+            .findFirst()
+            .orElseThrow();
+    List<Type> variables = List.<Type>of(rawOf(direct).getTypeParameters());
+    return argumentsOf(rawOf(direct), supertype).stream()
+        .map(
+            argument ->
+                direct instanceof ParameterizedType generic && variables.contains(argument)
+                    ? generic.getActualTypeArguments()[variables.indexOf(argument)]
+                    : argument)
+        .toList();
   }
 
   private Optional<ResolvedType> substitute(
@@ -74,12 +128,10 @@ final class TypeResolver {
    * regardless of their type arguments, so their arguments are not resolved.
    */
   private static boolean isSupportedGeneric(Class<?> raw) {
-    return raw.isRecord()
-        || raw.isSealed()
-        || raw == Optional.class
-        || raw == List.class
-        || raw == Set.class
-        || raw == Map.class;
+    return PlainClasses.isSupported(raw)
+        || Containers.kindOf(raw).isPresent()
+        || raw == ActorRef.class
+        || raw == StatusReply.class;
   }
 
   private Optional<ResolvedType> resolveClass(Class<?> raw, String location) {
@@ -100,7 +152,7 @@ final class TypeResolver {
     }
     List<ResolvedType> arguments = new ArrayList<>();
     for (Type argument : generic.getActualTypeArguments()) {
-      substitute(argument, variables, location).ifPresent(arguments::add);
+      substitute(boundOf(argument), variables, location).ifPresent(arguments::add);
     }
     return arguments.size() == generic.getActualTypeArguments().length
         ? Optional.of(new ResolvedType((Class<?>) generic.getRawType(), List.copyOf(arguments)))

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.contract;
 
 import io.actormesh.runtime.contract.UnionShape.Member;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -11,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A reader that collects the records of a sealed interface into a {@link UnionShape}. */
+/**
+ * A reader that collects the concrete subtypes of an interface or class into a {@link UnionShape}.
+ */
 final class UnionReader {
   private final ShapeReader shapes;
   private final ContractFindings findings;
@@ -21,55 +22,29 @@ final class UnionReader {
     this.findings = findings;
   }
 
-  void complete(UnionShape shape, ResolvedType type, String location) {
+  void complete(UnionShape shape, ResolvedType type, List<Class<?>> subtypes, String location) {
+    if (subtypes.isEmpty()) {
+      findings.add(
+          location,
+          "no implementation of " + type.raw().getSimpleName() + " was found",
+          "make it sealed, nest its implementations in the same top-level class, or list them with"
+              + " including(...) on the contract builder (for stored types, in storing(...))");
+    }
     List<Member> members = new ArrayList<>();
-    collect(type, location, members);
+    for (Class<?> subtype : subtypes) {
+      String name = WireNames.kebab(subtype.getSimpleName());
+      String memberLocation = location + "." + subtype.getSimpleName();
+      bind(subtype, type, memberLocation)
+          .flatMap(member -> shapes.readComposite(member, memberLocation))
+          .ifPresent(member -> members.add(new Member(name, WireNames.tag(name), member)));
+    }
     checkNames(members, location);
     shape.complete(members);
   }
 
-  private void collect(ResolvedType type, String location, List<Member> members) {
-    for (Class<?> permitted : type.raw().getPermittedSubclasses()) {
-      String memberLocation = location + "." + permitted.getSimpleName();
-      Optional<ResolvedType> bound = bind(permitted, type, memberLocation);
-      if (bound.isEmpty()) {
-        continue;
-      }
-      if (permitted.isInterface() && permitted.isSealed()) {
-        collect(bound.get(), location, members);
-      } else if (permitted.isRecord()) {
-        addMember(bound.get(), memberLocation, members);
-      } else {
-        reportInvalidMember(permitted, type, memberLocation);
-      }
-    }
-  }
-
-  private void addMember(ResolvedType member, String location, List<Member> members) {
-    String name = WireNames.kebab(member.raw().getSimpleName());
-    boolean alreadyAdded = members.stream().anyMatch(m -> m.shape().rawType() == member.raw());
-    if (!alreadyAdded) {
-      shapes
-          .read(member, location)
-          .ifPresent(
-              shape -> members.add(new Member(name, WireNames.tag(name), (CompositeShape) shape)));
-    }
-  }
-
-  private void reportInvalidMember(Class<?> permitted, ResolvedType type, String location) {
-    findings.add(
-        location,
-        permitted.getSimpleName() + ", permitted by " + type + ", is not a record",
-        permitted.isInterface()
-            ? "make it sealed and implement it only with records"
-            : permitted.isEnum()
-                ? "replace each constant with a record without components"
-                : "make it a record");
-  }
-
   /**
-   * Resolves the member's type variables from the type arguments of the sealed interface that it
-   * implements. If a variable cannot be resolved, records a finding and returns empty.
+   * Resolves the member's type variables from the type arguments of the union. If a variable cannot
+   * be resolved, records a finding and returns empty.
    */
   private Optional<ResolvedType> bind(Class<?> member, ResolvedType parent, String location) {
     if (member.getTypeParameters().length == 0) {
@@ -99,15 +74,10 @@ final class UnionReader {
   private static Map<TypeVariable<?>, ResolvedType> typeVariableBindings(
       Class<?> member, ResolvedType parent) {
     Map<TypeVariable<?>, ResolvedType> bindings = new HashMap<>();
-    for (Type implemented : member.getGenericInterfaces()) {
-      if (implemented instanceof ParameterizedType generic
-          && generic.getRawType() == parent.raw()) {
-        Type[] arguments = generic.getActualTypeArguments();
-        for (int i = 0; i < arguments.length; i++) {
-          if (arguments[i] instanceof TypeVariable<?> variable) {
-            bindings.put(variable, parent.arguments().get(i));
-          }
-        }
+    List<Type> arguments = TypeResolver.argumentsOf(member, parent.raw());
+    for (int i = 0; i < arguments.size(); i++) {
+      if (arguments.get(i) instanceof TypeVariable<?> variable) {
+        bindings.put(variable, parent.arguments().get(i));
       }
     }
     return bindings;

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The shape of a sealed interface of records. A union shape may be recursive, so instances are
- * compared by identity.
+ * The shape of an interface or class whose values can have one of several known classes. A union
+ * shape may be recursive, so instances are compared by identity.
  *
  * @hidden
  */
@@ -17,9 +17,9 @@ public final class UnionShape implements Shape {
   private Optional<Member> simplest = Optional.empty();
 
   /**
-   * A record that implements the sealed interface.
+   * A record, class or enum that belongs to the union.
    *
-   * @param name the wire name, which is the record's simple name in kebab case, such as {@code
+   * @param name the wire name, which is the type's simple name in kebab case, such as {@code
    *     credit-card}
    * @param id a stable number derived from the name and unique within the interface
    * @param shape the shape of the record
@@ -50,7 +50,8 @@ public final class UnionShape implements Shape {
   }
 
   /**
-   * Returns all records in declaration order, including the records of nested sealed interfaces.
+   * Returns all members, including indirect subtypes. The members of a sealed type are in
+   * declaration order, and others are in alphabetical order.
    */
   public List<Member> members() {
     return members;

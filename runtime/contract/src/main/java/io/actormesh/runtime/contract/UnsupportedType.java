@@ -30,8 +30,9 @@ final class UnsupportedType {
 
   private static String fix(Class<?> type) {
     if (ActorRef.class.isAssignableFrom(type)) {
-      return "an ActorRef is allowed only as the reply reference of a message; call the other"
-          + " service by name instead";
+      return "use the ActorRef interface in messages; a stored type cannot contain an ActorRef,"
+          + " because the reference is invalid after a restart, so store the actor's key"
+          + " instead";
     }
     if (StreamTypes.isSource(type)) {
       return "a Source is allowed only as a reply, ActorRef<Source<T, NotUsed>>, or as a direct"
@@ -63,12 +64,7 @@ final class UnsupportedType {
       return "functions cannot be serialized; use an enum or a sealed interface of records to"
           + " select the behavior";
     }
-    if (type.getName().startsWith("java.") || type.getName().startsWith("org.apache.pekko.")) {
-      return "copy the data that you need into a record";
-    }
-    return type.isInterface()
-        ? "make it a sealed interface of records"
-        : "convert the class to a record";
+    return "copy the data that you need into a record";
   }
 
   private static boolean isFunctionType(Class<?> type) {

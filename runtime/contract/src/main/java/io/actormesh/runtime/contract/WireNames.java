@@ -1,6 +1,9 @@
 package io.actormesh.runtime.contract;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Utility methods that derive wire names and tags from Java names. */
@@ -17,6 +20,13 @@ final class WireNames {
   private static final int FNV_PRIME = 0x01000193;
 
   private WireNames() {}
+
+  /** Returns 16 hexadecimal digits that identify a text without revealing it. */
+  static String digest(String text) {
+    UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of()
+        .toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
+  }
 
   static boolean isValid(String name) {
     return VALID.matcher(name).matches();

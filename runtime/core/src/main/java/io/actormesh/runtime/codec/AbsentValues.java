@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,24 +49,16 @@ final class AbsentValues {
       return Optional.empty();
     }
     if (shape instanceof Shape.Items items) {
-      return items.rawType() == Set.class ? Set.of() : List.of();
+      return newCollection(items.rawType() == Set.class);
     }
-    return shape instanceof Shape.Entries ? Map.of() : ZEROS.get(shape.rawType());
+    return shape instanceof Shape.Entries ? new LinkedHashMap<>() : ZEROS.get(shape.rawType());
   }
 
-  /** Returns the default value of an absent field in the given format. */
-  static @Nullable Object defaultValue(Shape shape, JacksonFormat format) {
-    if (shape instanceof Shape.Items items) {
-      return emptyCollection(items.rawType() == Set.class, format);
-    }
-    boolean mutableMap = format == JacksonFormat.STORED && shape instanceof Shape.Entries;
-    return mutableMap ? new LinkedHashMap<>() : defaultValue(shape);
-  }
-
-  static Collection<Object> emptyCollection(boolean unique, JacksonFormat format) {
-    if (format == JacksonFormat.STORED) {
-      return unique ? new LinkedHashSet<>() : new ArrayList<>();
-    }
-    return unique ? Set.of() : List.of();
+  /**
+   * Returns a new, empty set or list. Decoded collections are mutable, because their receiver owns
+   * them.
+   */
+  static Collection<Object> newCollection(boolean unique) {
+    return unique ? new LinkedHashSet<>() : new ArrayList<>();
   }
 }

@@ -31,6 +31,12 @@ final class CborCodec implements PayloadCodec {
           .disable(com.fasterxml.jackson.core.JsonFactory.Feature.INTERN_FIELD_NAMES)
           .build();
 
+  private final ReferenceText references;
+
+  CborCodec(ReferenceText references) {
+    this.references = references;
+  }
+
   @Override
   public String name() {
     return "cbor";
@@ -38,6 +44,6 @@ final class CborCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new CborOperationCodec<>(operation);
+    return new CborOperationCodec<>(operation, references);
   }
 }

@@ -24,8 +24,8 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
   private final ElementCodec replyElements;
   private final ElementCodec argumentElements;
 
-  CborOperationCodec(Operation<C> operation) {
-    JacksonValues values = new JacksonValues(JacksonFormat.WIRE);
+  CborOperationCodec(Operation<C> operation, ReferenceText references) {
+    JacksonValues values = new JacksonValues(JacksonFormat.WIRE, references);
     this.operation = operation;
     this.message = values.record(operation.message());
     this.reply = operation.reply().map(values::of).orElseGet(() -> new Unsupported(NO_REPLY));

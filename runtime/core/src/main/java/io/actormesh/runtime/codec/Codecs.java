@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * field is read as null, zero or empty, and an unknown field is skipped.
  */
 public final class Codecs {
-  private static final PayloadCodec CBOR = new CborCodec();
-  private static final PayloadCodec KRYO = new KryoCodec();
+  private static final PayloadCodec CBOR = new CborCodec(ReferenceText.UNSUPPORTED);
+  private static final PayloadCodec KRYO = new KryoCodec(ReferenceText.UNSUPPORTED);
   private static final Map<String, PayloadCodec> BY_NAME =
       Map.of(CBOR.name(), CBOR, KRYO.name(), KRYO);
 
@@ -30,6 +30,16 @@ public final class Codecs {
    */
   public static PayloadCodec kryo() {
     return KRYO;
+  }
+
+  /**
+   * Returns the codec with the given name for a node. Unlike the other codecs of this class, it can
+   * encode actor references.
+   *
+   * @throws IllegalArgumentException if the name is neither {@code cbor} nor {@code kryo}
+   */
+  public static PayloadCodec named(String name, ReferenceText references) {
+    return named(name) == CBOR ? new CborCodec(references) : new KryoCodec(references);
   }
 
   /**

@@ -2,12 +2,12 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,7 @@ public final class ContractSelfCheck {
 
   private <C> void checkOperation(String service, Operation<C> operation) {
     OperationCodec<C> codecUnderTest = codec.of(operation);
-    @Nullable ActorRef<?> replyTo = operation.oneWay() ? null : stubRef();
+    @Nullable ActorRef<?> replyTo = operation.oneWay() ? null : PlaceholderRef.INSTANCE;
     // Each check stops at its first finding, because later rounds would report the same problem
     // with different sample values.
     boolean requestOk = true;
@@ -171,20 +171,5 @@ public final class ContractSelfCheck {
       }
     }
     return "the value";
-  }
-
-  /** Returns a stub reply ref for constructors that reject null. No message is ever sent to it. */
-  private static ActorRef<?> stubRef() {
-    return (ActorRef<?>)
-        Proxy.newProxyInstance(
-            ActorRef.class.getClassLoader(),
-            new Class<?>[] {ActorRef.class},
-            (proxy, method, arguments) ->
-                switch (method.getName()) {
-                  case "toString" -> "self-check";
-                  case "hashCode" -> System.identityHashCode(proxy);
-                  case "equals" -> arguments != null && proxy == arguments[0];
-                  default -> throw new UnsupportedOperationException(method.getName());
-                });
   }
 }

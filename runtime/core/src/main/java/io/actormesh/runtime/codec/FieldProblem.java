@@ -44,6 +44,19 @@ final class FieldProblem extends RuntimeException {
     return new FieldProblem(CodecException.Problem.NOT_SERIALIZABLE, problem);
   }
 
+  static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
+    if (expected.isSealed() || !expected.isAssignableFrom(actual)) {
+      return unwritable(
+          actual.getSimpleName() + " is not a permitted subtype of " + expected.getSimpleName());
+    }
+    return unwritable(
+        actual.getName()
+            + " is an unknown subtype of "
+            + expected.getSimpleName()
+            + "; list it with including(...) on the contract builder, or in storing(...) if it is"
+            + " stored");
+  }
+
   /** Converts an exception that a library or a user's record threw during decoding. */
   static FieldProblem whileReading(Exception thrown) {
     return thrown instanceof FieldProblem existing

@@ -5,11 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Encodes lists and sets as arrays. */
@@ -42,20 +38,11 @@ final class JacksonCollection extends JacksonValue {
   @Override
   Object read(JsonParser in) throws IOException {
     expect(in, JsonToken.START_ARRAY, "an array");
-    if (in.nextToken() == JsonToken.END_ARRAY) {
-      return AbsentValues.emptyCollection(unique, format);
+    Collection<Object> items = AbsentValues.newCollection(unique);
+    for (int index = 0; in.nextToken() != JsonToken.END_ARRAY; index++) {
+      readInto(items, in, index);
     }
-    Collection<Object> items = unique ? new LinkedHashSet<>() : new ArrayList<>();
-    int index = 0;
-    do {
-      readInto(items, in, index++);
-    } while (in.nextToken() != JsonToken.END_ARRAY);
-    if (format == JacksonFormat.STORED) {
-      return items;
-    }
-    return unique
-        ? Collections.unmodifiableSet((Set<Object>) items)
-        : Collections.unmodifiableList((List<Object>) items);
+    return items;
   }
 
   private void readInto(Collection<Object> items, JsonParser in, int index) {

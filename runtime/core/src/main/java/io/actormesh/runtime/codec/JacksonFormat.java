@@ -12,8 +12,7 @@ enum JacksonFormat {
   WIRE,
   /**
    * The same encoding as {@link #WIRE}, for data in the database. The former names of renamed
-   * fields, records and enum constants are accepted. Decoded collections are mutable, because event
-   * handlers often update their state in place.
+   * fields, records and enum constants are accepted.
    */
   STORED,
   /**

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -46,7 +45,7 @@ final class JacksonMap extends JacksonValue {
       readInto(entries, key, in);
     }
     expect(in, JsonToken.END_OBJECT, "a field name");
-    return format == JacksonFormat.STORED ? entries : Collections.unmodifiableMap(entries);
+    return entries;
   }
 
   private void readInto(Map<Object, Object> entries, String key, JsonParser in) {

@@ -39,7 +39,7 @@ final class JacksonRecord extends JacksonValue {
       names[i] = new SerializedString(components[i].name());
       positions.put(components[i].name(), i);
       if (format == JacksonFormat.STORED) {
-        for (String former : FormerNames.ofComponent(shape.rawType(), components[i].name())) {
+        for (String former : FormerNames.ofComponent(shape, i)) {
           positions.putIfAbsent(former, i);
         }
       }
@@ -129,7 +129,7 @@ final class JacksonRecord extends JacksonValue {
         if (format == JacksonFormat.JSON && components[i].required()) {
           throw FieldProblem.unreadable("missing").inField(components[i].name());
         }
-        fields[i] = AbsentValues.defaultValue(components[i].shape(), format);
+        fields[i] = AbsentValues.defaultValue(components[i].shape());
       }
     }
     return fields;
@@ -173,7 +173,7 @@ final class JacksonRecord extends JacksonValue {
     if (rejected) {
       throw FieldProblem.unreadable("must not be null");
     }
-    return AbsentValues.defaultValue(componentShape, format);
+    return AbsentValues.defaultValue(componentShape);
   }
 
   private Object create(@Nullable Object[] fields) {

@@ -40,7 +40,9 @@ final class JacksonUnion extends JacksonValue {
           byName.putIfAbsent(former, members.get(i));
         }
       }
-      byClass.put(member.shape().rawType(), new Named(member.name(), members.get(i)));
+      for (Class<?> type : member.shape().valueClasses()) {
+        byClass.put(type, new Named(member.name(), members.get(i)));
+      }
     }
   }
 
@@ -48,10 +50,7 @@ final class JacksonUnion extends JacksonValue {
   void write(JsonGenerator out, Object value) throws IOException {
     @Nullable Named member = byClass.get(value.getClass());
     if (member == null) {
-      throw FieldProblem.unwritable(
-          value.getClass().getSimpleName()
-              + " is not a permitted subtype of "
-              + shape.rawType().getSimpleName());
+      throw FieldProblem.unknownSubtype(value.getClass(), shape.rawType());
     }
     out.writeStartObject();
     out.writeFieldName(member.name());

@@ -13,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class JacksonValues {
   private final JacksonFormat format;
+  private final ReferenceText references;
   private final Map<Shape, JacksonValue> cache = new HashMap<>();
 
   JacksonValues(JacksonFormat format) {
+    this(format, ReferenceText.UNSUPPORTED);
+  }
+
+  JacksonValues(JacksonFormat format, ReferenceText references) {
     this.format = format;
+    this.references = references;
   }
 
   JacksonValue of(Shape shape) {
@@ -34,6 +40,9 @@ final class JacksonValues {
     }
     if (shape instanceof Shape.Entries entries) {
       return new JacksonMap(MapKeyText.of(entries.key(), format), of(entries.value()), format);
+    }
+    if (shape instanceof Shape.Reference reference) {
+      return new JacksonReference(reference, references, format);
     }
     if (shape instanceof UnionShape union) {
       return union(union);

@@ -4,6 +4,12 @@ import io.actormesh.runtime.contract.Operation;
 
 /** The Kryo codec, with serializers built from a contract's shapes. */
 final class KryoCodec implements PayloadCodec {
+  private final ReferenceText references;
+
+  KryoCodec(ReferenceText references) {
+    this.references = references;
+  }
+
   @Override
   public String name() {
     return "kryo";
@@ -11,6 +17,6 @@ final class KryoCodec implements PayloadCodec {
 
   @Override
   public <C> OperationCodec<C> of(Operation<C> operation) {
-    return new KryoOperationCodec<>(operation);
+    return new KryoOperationCodec<>(operation, references);
   }
 }

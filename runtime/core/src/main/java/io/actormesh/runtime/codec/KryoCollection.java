@@ -4,11 +4,7 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.actormesh.runtime.contract.Shape;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Encodes a list or set as an element count followed by the elements. */
@@ -40,12 +36,10 @@ final class KryoCollection extends KryoValue {
   @Override
   Object read(Kryo kryo, Input in) {
     int count = KryoBounds.readCount(in, 1);
-    if (count == 0) {
-      return unique ? Set.of() : List.of();
-    }
+
     // Do not presize the collection from the untrusted count. The count is bounded by the payload
     // size, but each element can need more memory than its encoded form.
-    Collection<Object> items = unique ? new LinkedHashSet<>() : new ArrayList<>();
+    Collection<Object> items = AbsentValues.newCollection(unique);
     for (int i = 0; i < count; i++) {
       try {
         items.add(KryoCalls.read(kryo, in, element));
@@ -53,8 +47,6 @@ final class KryoCollection extends KryoValue {
         throw FieldProblem.whileReading(thrown).atIndex(i);
       }
     }
-    return unique
-        ? Collections.unmodifiableSet((Set<Object>) items)
-        : Collections.unmodifiableList((List<Object>) items);
+    return items;
   }
 }

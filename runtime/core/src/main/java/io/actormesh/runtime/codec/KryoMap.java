@@ -3,7 +3,6 @@ package io.actormesh.runtime.codec;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -39,7 +38,7 @@ final class KryoMap extends KryoValue {
     for (int i = 0; i < count; i++) {
       readInto(entries, kryo, in);
     }
-    return Collections.unmodifiableMap(entries);
+    return entries;
   }
 
   private void readInto(Map<Object, Object> entries, Kryo kryo, Input in) {

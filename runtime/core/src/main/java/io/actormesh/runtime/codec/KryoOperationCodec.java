@@ -18,8 +18,8 @@ final class KryoOperationCodec<C> implements OperationCodec<C> {
   private final ElementCodec replyElements;
   private final ElementCodec argumentElements;
 
-  KryoOperationCodec(Operation<C> operation) {
-    KryoValues values = new KryoValues();
+  KryoOperationCodec(Operation<C> operation, ReferenceText references) {
+    KryoValues values = new KryoValues(references);
     this.operation = operation;
     this.message = values.record(operation.message());
     this.reply =

@@ -31,7 +31,9 @@ final class KryoUnion extends KryoValue {
     for (int i = 0; i < members.size(); i++) {
       UnionShape.Member member = shape.members().get(i);
       byId.put(member.id(), members.get(i));
-      byClass.put(member.shape().rawType(), new Numbered(member.id(), members.get(i)));
+      for (Class<?> type : member.shape().valueClasses()) {
+        byClass.put(type, new Numbered(member.id(), members.get(i)));
+      }
     }
   }
 
@@ -39,10 +41,7 @@ final class KryoUnion extends KryoValue {
   public void write(Kryo kryo, Output out, Object value) {
     @Nullable Numbered member = byClass.get(value.getClass());
     if (member == null) {
-      throw FieldProblem.unwritable(
-          value.getClass().getSimpleName()
-              + " is not a permitted subtype of "
-              + shape.rawType().getSimpleName());
+      throw FieldProblem.unknownSubtype(value.getClass(), shape.rawType());
     }
     out.writeInt(member.id());
     KryoCalls.write(kryo, out, member.value(), value);

@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
 final class KryoValues {
   private final Map<Shape, KryoValue> cache = new HashMap<>();
 
+  private final ReferenceText references;
+
+  KryoValues(ReferenceText references) {
+    this.references = references;
+  }
+
   KryoValue of(Shape shape) {
     if (shape instanceof Shape.Scalar scalar) {
       return KryoScalars.of(scalar);
@@ -28,6 +34,9 @@ final class KryoValues {
     }
     if (shape instanceof Shape.Entries entries) {
       return new KryoMap(of(entries.key()), of(entries.value()));
+    }
+    if (shape instanceof Shape.Reference reference) {
+      return new KryoReference(reference, references);
     }
     if (shape instanceof UnionShape union) {
       return union(union);

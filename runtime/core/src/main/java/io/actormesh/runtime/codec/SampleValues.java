@@ -15,7 +15,9 @@ import java.time.Period;
 import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Currency;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,15 +66,21 @@ final class SampleValues {
     if (shape instanceof UnionShape union) {
       return value(member(union, depth).shape(), depth);
     }
+    if (shape instanceof Shape.Reference) {
+      throw new UnsupportedOperationException("An actor reference has no sample value");
+    }
     if (shape instanceof Shape.Maybe maybe) {
       return Optional.of(value(maybe.value(), depth));
     }
     if (shape instanceof Shape.Items items) {
       Object element = value(items.element(), depth);
-      return items.rawType() == Set.class ? Set.of(element) : List.of(element);
+      Collection<Object> collection = AbsentValues.newCollection(items.rawType() == Set.class);
+      collection.add(element);
+      return collection;
     }
     if (shape instanceof Shape.Entries entries) {
-      return Map.of(value(entries.key(), depth), value(entries.value(), depth));
+      return new LinkedHashMap<>(
+          Map.of(value(entries.key(), depth), value(entries.value(), depth)));
     }
     return shape instanceof Shape.Constants constants
         ? constants.constants().get(round % constants.constants().size())

@@ -1,10 +1,6 @@
 package io.actormesh.runtime.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import io.actormesh.runtime.contract.Shape;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -14,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 public final class StoredCodec {
 
   private final Shape shape;
-  private final JacksonValue value;
+  private final ValueCodec codec;
 
   /** Creates a codec for values of the given shape. */
   public StoredCodec(Shape shape) {
     this.shape = shape;
-    this.value = new JacksonValues(JacksonFormat.STORED).of(shape);
+    this.codec = new ValueCodec(new JacksonValues(JacksonFormat.STORED).of(shape));
   }
 
   /**
@@ -28,15 +24,7 @@ public final class StoredCodec {
    * @throws CodecException if a field cannot be encoded; the message names the field
    */
   public byte[] encode(Object stored) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
-    try {
-      try (CBORGenerator out = CborCodec.FACTORY.createGenerator(bytes)) {
-        value.writeNonNull(out, stored);
-      }
-      return bytes.toByteArray();
-    } catch (IOException | RuntimeException thrown) {
-      throw FieldProblem.whileWriting(thrown).toCodecException();
-    }
+    return codec.encode(stored);
   }
 
   /**
@@ -45,12 +33,7 @@ public final class StoredCodec {
    * @throws CodecException if the bytes are not a valid value; the message names the field
    */
   public Object decode(byte[] bytes) {
-    try (CBORParser in = CborCodec.FACTORY.createParser(bytes)) {
-      in.nextToken();
-      return value.read(in);
-    } catch (IOException | RuntimeException thrown) {
-      throw FieldProblem.whileReading(thrown).toCodecException();
-    }
+    return codec.decode(bytes);
   }
 
   /**

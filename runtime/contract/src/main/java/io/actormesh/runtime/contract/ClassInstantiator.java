@@ -1,0 +1,121 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates instances of a plain class: calls its {@link Creator}, and then assigns the remaining
+ * fields. This class is thread-safe.
+ */
+final class ClassInstantiator {
+
+  private static final MethodType SETTER =
+      MethodType.methodType(void.class, Object.class, Object.class);
+
+  /**
+   * The means to assign a field after construction.
+   *
+   * @param setter calls the setter, so that it can validate the value; the same as {@code direct}
+   *     if there is no setter
+   * @param direct writes the field
+   */
+  private record Assignment(int field, MethodHandle setter, MethodHandle direct) {}
+
+  private final int fieldCount;
+  private final int[] argumentFields;
+  private final MethodHandle creator; // (Object[] arguments) -> Object
+  private final List<Assignment> assignments = new ArrayList<>();
+
+  ClassInstantiator(Creator found, List<ClassField> fields) throws ReflectiveOperationException {
+    this.fieldCount = fields.size();
+    this.argumentFields = found.fields().stream().mapToInt(Integer::intValue).toArray();
+    this.creator =
+        handleOf(found.executable())
+            .asType(MethodType.genericMethodType(argumentFields.length))
+            .asSpreader(Object[].class, argumentFields.length);
+    for (int i = 0; i < fields.size(); i++) {
+      if (!found.fields().contains(i)) {
+        assignments.add(assignmentOf(i, fields.get(i)));
+      }
+    }
+  }
+
+  private static MethodHandle handleOf(Executable executable) throws ReflectiveOperationException {
+    executable.setAccessible(true);
+    MethodHandle handle =
+        (executable instanceof Constructor<?> constructor
+                ? MethodHandles.lookup().unreflectConstructor(constructor)
+                : MethodHandles.lookup().unreflect((Method) executable))
+            .asFixedArity();
+    return Creator.takesEnclosingInstance(executable)
+        ? MethodHandles.insertArguments(
+            handle, 0, new Object[] {enclosingInstance(executable.getDeclaringClass())})
+        : handle;
+  }
+
+  /**
+   * Returns the enclosing instance for an inner class, which is never transferred. It is null if
+   * the class keeps the reference. For release 19 and later, the compiler drops an unused reference
+   * but makes the constructor reject null, so such a class gets an uninitialized instance.
+   */
+  private static @Nullable Object enclosingInstance(Class<?> inner)
+      throws ReflectiveOperationException {
+    if (Stream.of(inner.getDeclaredFields())
+        .anyMatch(field -> field.getName().startsWith("this$"))) {
+      return null;
+    }
+    Class<?> factoryType = Class.forName("sun.reflect.ReflectionFactory");
+    Object factory = factoryType.getMethod("getReflectionFactory").invoke(null);
+    Object constructor =
+        factoryType
+            .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+            .invoke(factory, inner.getEnclosingClass(), Object.class.getConstructor());
+    return ((Constructor<?>) constructor).newInstance();
+  }
+
+  private static Assignment assignmentOf(int index, ClassField field)
+      throws IllegalAccessException {
+    field.field().setAccessible(true);
+    MethodHandle direct = MethodHandles.lookup().unreflectSetter(field.field()).asType(SETTER);
+    Method setter = field.setter();
+    if (setter == null) {
+      return new Assignment(index, direct, direct);
+    }
+    setter.setAccessible(true);
+    return new Assignment(
+        index, MethodHandles.lookup().unreflect(setter).asFixedArity().asType(SETTER), direct);
+  }
+
+  /** Returns a handle that takes one {@code Object} for each field and returns the new instance. */
+  MethodHandle asHandle() throws ReflectiveOperationException {
+    return MethodHandles.lookup()
+        .bind(this, "create", MethodType.methodType(Object.class, Object[].class))
+        .asCollector(Object[].class, fieldCount);
+  }
+
+  Object create(@Nullable Object[] values) throws Throwable {
+    @Nullable Object[] arguments = new @Nullable Object[argumentFields.length];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = values[argumentFields[i]];
+    }
+    Object instance = (Object) creator.invokeExact(arguments);
+    for (Assignment assignment : assignments) {
+      Object value = values[assignment.field()];
+      // A setter may reject null, even though the field was null in the original.
+      if (value == null) {
+        assignment.direct().invokeExact(instance, value);
+      } else if (value != CompositeShape.INITIAL_VALUE) {
+        assignment.setter().invokeExact(instance, value);
+      }
+    }
+    return instance;
+  }
+}

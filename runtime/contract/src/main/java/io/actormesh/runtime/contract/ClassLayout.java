@@ -1,0 +1,152 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The layout of a plain class, whose properties are its instance fields. */
+final class ClassLayout implements TypeLayout {
+
+  /** A method handle takes at most 254 arguments, some of which the runtime needs for itself. */
+  private static final int MAX_FIELDS = 250;
+
+  private final Class<?> type;
+  private final List<ClassField> fields;
+  private final Optional<Creator> creator;
+
+  ClassLayout(Class<?> type) {
+    this.type = type;
+    this.fields = ClassField.allOf(type);
+    this.creator = Creator.find(type, fields);
+  }
+
+  @Override
+  public List<Property> properties() {
+    return IntStream.range(0, fields.size()).mapToObj(this::property).toList();
+  }
+
+  private Property property(int index) {
+    ClassField field = fields.get(index);
+    Parameter parameter = creator.map(found -> found.parameterOf(index)).orElse(null);
+    List<Annotation> annotations = new ArrayList<>(field.annotations());
+    annotations.addAll(Annotations.of(parameter));
+    // Kotlin's nullability annotations are not available at run time, but its constructors reject
+    // null themselves.
+    boolean nullable =
+        parameter == null
+            || field.field().getType() == type
+            || (PlainClasses.isKotlin(type) && !parameter.getType().isPrimitive());
+    Declaration declaration =
+        new Declaration(
+            annotations,
+            field.isReadable(),
+            parameter != null || field.isWritable(),
+            parameter == null);
+    return new Property(field.name(), field.field().getGenericType(), declaration, nullable);
+  }
+
+  @Override
+  public boolean check(String location, ContractFindings findings) {
+    String name = type.getSimpleName();
+    if (fields.size() > MAX_FIELDS) {
+      findings.add(
+          location,
+          name + " has " + fields.size() + " fields (expected: at most " + MAX_FIELDS + ")",
+          "move some of them to a nested class");
+      return false;
+    }
+    Set<String> names = new HashSet<>();
+    List<String> hidden =
+        fields.stream().map(ClassField::name).filter(field -> !names.add(field)).toList();
+    hidden.forEach(
+        field ->
+            findings.add(
+                location + "." + field,
+                "the field hides a field of a superclass",
+                "rename or remove one of them"));
+    if (creator.isEmpty()) {
+      findings.add(
+          location,
+          name
+              + " has no constructor whose parameters can be matched to its fields "
+              + names.stream().sorted().toList(),
+          "name each parameter after its field and compile with -parameters (Kotlin:"
+              + " -java-parameters), or annotate the parameters with @JsonProperty(\"field\")");
+    }
+    return creator.isPresent() && hidden.isEmpty();
+  }
+
+  @Override
+  public MethodHandle creator() throws ReflectiveOperationException {
+    Optional<Field> singleton = singletonField();
+    if (singleton.isPresent()) {
+      singleton.get().setAccessible(true);
+      return MethodHandles.lookup().unreflectGetter(singleton.get());
+    }
+    return new ClassInstantiator(creator.orElseThrow(), fields).asHandle();
+  }
+
+  /**
+   * Returns the field that holds the only instance of a class such as a Kotlin {@code object}.
+   * Handlers compare such messages by identity.
+   */
+  private Optional<Field> singletonField() {
+    boolean restricted =
+        fields.isEmpty()
+            && Stream.of(type.getDeclaredConstructors())
+                .allMatch(each -> each.isSynthetic() || Modifier.isPrivate(each.getModifiers()));
+    return Stream.of(type.getDeclaredFields())
+        .filter(
+            field ->
+                restricted
+                    && Modifier.isStatic(field.getModifiers())
+                    && Modifier.isFinal(field.getModifiers())
+                    && field.getType() == type)
+        .findFirst();
+  }
+
+  @Override
+  public List<MethodHandle> getters() throws ReflectiveOperationException {
+    MethodHandle exactClass =
+        MethodHandles.lookup().bind(this, "requireExactClass", MethodType.genericMethodType(1));
+    List<MethodHandle> getters = new ArrayList<>();
+    for (ClassField field : fields) {
+      field.field().setAccessible(true);
+      MethodHandle getter =
+          MethodHandles.lookup()
+              .unreflectGetter(field.field())
+              .asType(MethodType.genericMethodType(1));
+      getters.add(
+          Modifier.isFinal(type.getModifiers())
+              ? getter
+              : MethodHandles.filterArguments(getter, 0, exactClass));
+    }
+    return getters;
+  }
+
+  /**
+   * Rejects an instance of an unknown subclass, which would otherwise silently lose its class and
+   * its additional fields.
+   */
+  Object requireExactClass(Object value) {
+    if (value.getClass() != type) {
+      throw new IllegalArgumentException(
+          value.getClass().getName()
+              + " is an unknown subclass of "
+              + type.getSimpleName()
+              + "; list it with including(...) on the contract builder");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,140 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Determines which field each parameter of a constructor sets. A parameter is matched by name. If
+ * it has no name, it is matched by type, but only if the type is unambiguous. The order alone is
+ * never trusted, except in a Kotlin data class, because it could silently swap two values.
+ */
+final class ParameterMatcher {
+
+  private static final String CONSTRUCTOR_PROPERTIES = "java.beans.ConstructorProperties";
+
+  private final Executable executable;
+  private final List<Parameter> parameters;
+  private final List<ClassField> fields;
+
+  ParameterMatcher(Executable executable, List<Parameter> parameters, List<ClassField> fields) {
+    this.executable = executable;
+    this.parameters = parameters;
+    this.fields = fields;
+  }
+
+  /**
+   * Returns the field index for each parameter, or empty if a parameter has no field of its own.
+   */
+  Optional<List<Integer>> match() {
+    List<Integer> named = IntStream.range(0, parameters.size()).mapToObj(this::byName).toList();
+    List<Integer> matched =
+        IntStream.range(0, parameters.size())
+            .mapToObj(i -> named.get(i) >= 0 ? named.get(i) : byType(parameters.get(i), named))
+            .toList();
+    return matched.contains(-1) || Set.copyOf(matched).size() < matched.size()
+        ? Optional.empty()
+        : Optional.of(matched);
+  }
+
+  private int byName(int position) {
+    Parameter parameter = parameters.get(position);
+    for (String name : namesOf(position)) {
+      int found = onlyField(i -> accepts(parameter, i) && hasName(fields.get(i), name));
+      if (found >= 0) {
+        return found;
+      }
+    }
+    return -1;
+  }
+
+  private int byType(Parameter parameter, List<Integer> taken) {
+    // A named parameter that matches no field, such as fahrenheit for a field celsius, probably
+    // does not hold the field's value.
+    return parameter.isNamePresent()
+        ? -1
+        : onlyField(
+            i -> !taken.contains(i) && accepts(parameter, i) && hasSameArguments(parameter, i));
+  }
+
+  private int onlyField(IntPredicate condition) {
+    int[] found = IntStream.range(0, fields.size()).filter(condition).toArray();
+    return found.length == 1 ? found[0] : -1;
+  }
+
+  private boolean accepts(Parameter parameter, int field) {
+    return parameter.getType().isAssignableFrom(fields.get(field).field().getType());
+  }
+
+  private boolean hasSameArguments(Parameter parameter, int field) {
+    return !(parameter.getParameterizedType() instanceof ParameterizedType declared)
+        || !(fields.get(field).field().getGenericType() instanceof ParameterizedType actual)
+        || erasedArguments(declared).equals(erasedArguments(actual));
+  }
+
+  private static List<Class<?>> erasedArguments(ParameterizedType type) {
+    return Stream.of(type.getActualTypeArguments())
+        .<Class<?>>map(argument -> TypeResolver.rawOf(TypeResolver.boundOf(argument)))
+        .toList();
+  }
+
+  private static boolean hasName(ClassField field, String name) {
+    return field.name().equals(name) || jsonName(field.annotations()).equals(Optional.of(name));
+  }
+
+  private static Optional<String> jsonName(List<Annotation> annotations) {
+    return Annotations.attribute(annotations, Annotations.JSON_PROPERTY, "value")
+        .map(String.class::cast)
+        .filter(name -> !name.isEmpty());
+  }
+
+  private List<String> namesOf(int position) {
+    Parameter parameter = parameters.get(position);
+    List<String> names = new ArrayList<>();
+    if (parameter.isNamePresent()) {
+      names.add(parameter.getName());
+    }
+    jsonName(Annotations.of(parameter)).ifPresent(names::add);
+    Annotations.attribute(Annotations.of(executable), CONSTRUCTOR_PROPERTIES, "value")
+        .map(String[].class::cast)
+        .filter(all -> all.length == parameters.size())
+        .ifPresent(all -> names.add(all[position]));
+    dataClassProperty(position).ifPresent(names::add);
+    return names;
+  }
+
+  /**
+   * Returns the property that a parameter of a Kotlin data class's primary constructor declares.
+   * The compiler emits the fields of these properties first and in order, and gives {@code copy}
+   * the same parameters as the primary constructor.
+   */
+  private Optional<String> dataClassProperty(int position) {
+    Class<?> type = executable.getDeclaringClass();
+    boolean primary =
+        PlainClasses.isKotlin(type)
+            && Stream.of(type.getDeclaredMethods())
+                .anyMatch(method -> method.getName().startsWith("component" + parameters.size()))
+            && Stream.of(type.getDeclaredMethods())
+                .anyMatch(
+                    method ->
+                        method.getName().startsWith("copy")
+                            && Arrays.equals(
+                                method.getParameterTypes(), executable.getParameterTypes()));
+    return primary
+        ? fields.stream()
+            .filter(field -> field.field().getDeclaringClass() == type)
+            .skip(position)
+            .findFirst()
+            .map(ClassField::name)
+        : Optional.empty();
+  }
+}

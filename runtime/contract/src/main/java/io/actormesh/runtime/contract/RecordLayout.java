@@ -1,0 +1,79 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The layout of a record, whose properties are its components. */
+final class RecordLayout implements TypeLayout {
+
+  private final Class<?> type;
+  private final RecordComponent[] components;
+
+  RecordLayout(Class<?> type) {
+    this.type = type;
+    this.components = type.getRecordComponents();
+  }
+
+  @Override
+  public List<Property> properties() {
+    try {
+      Parameter[] parameters = canonicalConstructor().getParameters();
+      List<Property> properties = new ArrayList<>();
+      for (int i = 0; i < components.length; i++) {
+        RecordComponent component = components[i];
+        // The compiler copies an annotation only to the elements that its @Target allows.
+        List<Annotation> annotations =
+            Annotations.of(
+                component,
+                component.getAnnotatedType(),
+                type.getDeclaredField(component.getName()),
+                component.getAccessor(),
+                parameters[i]);
+        properties.add(
+            new Property(
+                component.getName(),
+                component.getGenericType(),
+                new Declaration(annotations, true, true, false),
+                false));
+      }
+      return properties;
+    } catch (NoSuchMethodException | NoSuchFieldException e) {
+      throw new IllegalStateException("Malformed record class " + type.getName(), e);
+    }
+  }
+
+  @Override
+  public MethodHandle creator() throws ReflectiveOperationException {
+    Constructor<?> constructor = canonicalConstructor();
+    constructor.setAccessible(true);
+    return MethodHandles.lookup().unreflectConstructor(constructor);
+  }
+
+  @Override
+  public List<MethodHandle> getters() throws ReflectiveOperationException {
+    List<MethodHandle> accessors = new ArrayList<>();
+    for (RecordComponent component : components) {
+      Method accessor = component.getAccessor();
+      accessor.setAccessible(true);
+      accessors.add(
+          MethodHandles.lookup()
+              .unreflect(accessor)
+              .asType(MethodType.methodType(component.getType(), Object.class)));
+    }
+    return accessors;
+  }
+
+  private Constructor<?> canonicalConstructor() throws NoSuchMethodException {
+    return type.getDeclaredConstructor(
+        Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+  }
+}

@@ -1,0 +1,55 @@
+package io.actormesh.runtime.contract;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Utility methods that search the parts of a shape.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class Shapes {
+
+  private Shapes() {}
+
+  /** Returns whether a value of the shape can contain an {@code ActorRef}. */
+  public static boolean hasReference(Shape shape) {
+    return parts(shape).stream().anyMatch(Shape.Reference.class::isInstance);
+  }
+
+  /** Returns whether a value of the shape can contain a list, a set or a map. */
+  public static boolean hasCollection(Shape shape) {
+    return parts(shape).stream()
+        .anyMatch(part -> part instanceof Shape.Items || part instanceof Shape.Entries);
+  }
+
+  /**
+   * Returns the shape and the shapes of everything that its values can contain. The messages that a
+   * reference accepts are not included.
+   */
+  public static Set<Shape> parts(Shape shape) {
+    Set<Shape> found = new LinkedHashSet<>();
+    collect(shape, found);
+    return found;
+  }
+
+  private static void collect(Shape shape, Set<Shape> found) {
+    if (!found.add(shape)) {
+      return;
+    }
+    if (shape instanceof CompositeShape composite) {
+      composite.components().forEach(component -> collect(component.shape(), found));
+    } else if (shape instanceof UnionShape union) {
+      union.members().forEach(member -> collect(member.shape(), found));
+    } else if (shape instanceof Shape.Maybe maybe) {
+      collect(maybe.value(), found);
+    } else if (shape instanceof Shape.Items items) {
+      collect(items.element(), found);
+    } else if (shape instanceof Shape.Entries entries) {
+      collect(entries.key(), found);
+      collect(entries.value(), found);
+    }
+  }
+}

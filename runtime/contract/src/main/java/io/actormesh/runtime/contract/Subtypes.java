@@ -1,0 +1,115 @@
+package io.actormesh.runtime.contract;
+
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the concrete subtypes of an interface or class. A sealed type lists its own. For an open
+ * type, they are the classes that the contract lists, and those that are nested in the same
+ * top-level class as the type, the protocol or a listed class. The class path is never scanned.
+ */
+final class Subtypes {
+
+  private final Set<Class<?>> listed;
+  private final Set<Class<?>> candidates = new HashSet<>();
+  private final Set<Class<?>> used = new HashSet<>();
+
+  /**
+   * Creates a finder.
+   *
+   * @param roots the types whose top-level classes are searched for all subtypes
+   * @param listed the classes that the application named explicitly
+   */
+  Subtypes(Collection<Class<?>> roots, Collection<Class<?>> listed) {
+    this.listed = new LinkedHashSet<>(listed);
+    Stream.concat(roots.stream(), listed.stream()).forEach(type -> addNest(type, candidates));
+  }
+
+  private static void addNest(Class<?> type, Set<Class<?>> nest) {
+    Class<?> top = type;
+    while (top.getEnclosingClass() != null) {
+      top = top.getEnclosingClass();
+    }
+    addNested(top, nest);
+    addNested(type, nest);
+  }
+
+  private static void addNested(Class<?> type, Set<Class<?>> nest) {
+    if (nest.add(type)) {
+      Stream.of(type.getDeclaredClasses()).forEach(nested -> addNested(nested, nest));
+    }
+  }
+
+  /** Returns all concrete subtypes, including the type itself if it is concrete. */
+  List<Class<?>> of(Class<?> parent) {
+    return of(parent, type -> false);
+  }
+
+  /**
+   * Returns the concrete subtypes that other services can send to an actor. These exclude private
+   * types, interfaces named {@code Internal}, the given types, and their subtypes.
+   */
+  List<Class<?>> messagesOf(Class<?> protocol, Set<Class<?>> excluded) {
+    return of(
+        protocol,
+        type -> {
+          used.add(type);
+          return excluded.contains(type)
+              || (type.isInterface() && type.getSimpleName().equals("Internal"))
+              || (Modifier.isPrivate(type.getModifiers()) && !listed.contains(type));
+        });
+  }
+
+  private List<Class<?>> of(Class<?> parent, Predicate<Class<?>> isHidden) {
+    Set<Class<?>> found = new LinkedHashSet<>();
+    collect(parent, isHidden, found);
+    return List.copyOf(found);
+  }
+
+  private void collect(Class<?> type, Predicate<Class<?>> isHidden, Set<Class<?>> found) {
+    used.add(type);
+    if (PlainClasses.isConcrete(type)) {
+      found.add(type);
+    }
+    if (type.isEnum() || Modifier.isFinal(type.getModifiers())) {
+      return;
+    }
+    for (Class<?> subtype :
+        type.isSealed() ? List.of(type.getPermittedSubclasses()) : openSubtypes(type, isHidden)) {
+      if (!isHidden.test(subtype)) {
+        collect(subtype, isHidden, found);
+      }
+    }
+  }
+
+  /**
+   * Returns the known subtypes of an open type in alphabetical order, except those below a hidden
+   * type.
+   */
+  private List<Class<?>> openSubtypes(Class<?> type, Predicate<Class<?>> isHidden) {
+    Set<Class<?>> known = new HashSet<>(candidates);
+    addNest(type, known);
+    List<Class<?>> subtypes =
+        known.stream().filter(each -> each != type && type.isAssignableFrom(each)).toList();
+    List<Class<?>> hidden = subtypes.stream().filter(isHidden).toList();
+    return subtypes.stream()
+        .filter(
+            each ->
+                listed.contains(each)
+                    || hidden.stream().noneMatch(parent -> parent.isAssignableFrom(each)))
+        .sorted(Comparator.comparing(Class::getName))
+        .toList();
+  }
+
+  /** Returns whether a search has reached the type. */
+  boolean wasReached(Class<?> type) {
+    return used.contains(type);
+  }
+}
