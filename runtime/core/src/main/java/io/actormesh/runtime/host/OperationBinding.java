@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.access.OperationAccess;
 import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -16,6 +17,7 @@ import io.actormesh.runtime.stream.StreamLifecycle;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Source;
@@ -36,6 +38,8 @@ public final class OperationBinding<C> {
   private final ReplySender replySender;
   private final OverloadPropagation.Operation downstreamOverload;
   private final OperationAccess access;
+  private final @Nullable Function<Object, @Nullable Object[]> localFields;
+  private final UnaryOperator<Source<Object, NotUsed>> localElements;
   private final LateCallDetector lateCallDetector = new LateCallDetector();
 
   OperationBinding(
@@ -47,6 +51,8 @@ public final class OperationBinding<C> {
     this.access = access;
     this.operation = operation;
     this.codec = codec;
+    this.localFields = LocalCopies.ofFields(operation.message()).orElse(null);
+    this.localElements = LocalCopies.ofStream(operation.argumentElement());
     this.replySender = new ReplySender(operation, codec);
   }
 
@@ -96,7 +102,8 @@ public final class OperationBinding<C> {
       Function<StreamFailure, MeshFailure> failureMapper) {
     return call.local()
         ? MeshSources.localConsumer(
-            requireNonNull(operation.argument(operation.messageType().cast(body))),
+            localElements.apply(
+                requireNonNull(operation.argument(operation.messageType().cast(body)))),
             lifecycle,
             runner,
             failureMapper)
@@ -125,6 +132,9 @@ public final class OperationBinding<C> {
   private C localMessage(
       Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
     C message = operation.messageType().cast(body);
+    if (localFields != null) {
+      return operation.create(localFields.apply(message), replyTo, argument);
+    }
     C withStream = argument == null ? message : operation.withArgument(message, argument);
     return replyTo == null ? withStream : operation.withReplyTo(withStream, replyTo);
   }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.reply;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
@@ -14,6 +15,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
@@ -43,6 +45,7 @@ public final class ReplySender {
   private final ReplyKind kind;
   private final @Nullable Class<?> replyClass;
   private final OperationCodec<?> codec;
+  private final UnaryOperator<Object> localCopy;
   private final @Nullable StreamReplies streamReplies;
 
   public ReplySender(Operation<?> operation, OperationCodec<?> codec) {
@@ -50,6 +53,7 @@ public final class ReplySender {
     this.kind = operation.replyKind();
     this.replyClass = operation.replyType().map(ReplySender::rawClass).orElse(null);
     this.codec = codec;
+    this.localCopy = operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
     this.streamReplies =
         operation
             .replyElement()
@@ -99,7 +103,7 @@ public final class ReplySender {
           streamReplies.send(call, (Source<Object, NotUsed>) value, streams, maxBytes, load);
       return new SendResult(false, null, stream);
     } else if (call.local()) {
-      var unused = call.replyLocal(value, false, load);
+      var unused = call.replyLocal(localCopy.apply(value), false, load);
     } else {
       var unused = call.reply(codec.encodeReply(value, call.allocator(), maxBytes), false, load);
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.reply;
 
+import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
@@ -10,6 +11,8 @@ import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.stream.ElementPublisher;
 import io.actormesh.runtime.stream.ElementPublisher.Encoding;
 import io.actormesh.runtime.stream.MeshSources;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
@@ -23,11 +26,13 @@ public final class StreamReplies {
   private final String operation;
   private final Class<?> elementType;
   private final OperationCodec<?> codec;
+  private final UnaryOperator<Source<Object, NotUsed>> localElements;
 
   StreamReplies(Operation<?> operation, Shape element, OperationCodec<?> codec) {
     this.operation = operation.name();
     this.elementType = element.rawType();
     this.codec = codec;
+    this.localElements = LocalCopies.ofStream(Optional.of(element));
   }
 
   /** Completes the call with the source as its reply stream, and returns that stream. */
@@ -41,7 +46,7 @@ public final class StreamReplies {
     stream.setSource(source);
     if (call.local()) {
       Source<Object, NotUsed> produced =
-          MeshSources.localProducer(source, stream.lifecycle(), elementType);
+          MeshSources.localProducer(localElements.apply(source), stream.lifecycle(), elementType);
       stream.startSubscribeTimeout();
       if (!call.replyLocal(produced, false, load)) {
         stream.onCallFailed();
