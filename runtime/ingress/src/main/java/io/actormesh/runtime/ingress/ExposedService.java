@@ -51,7 +51,7 @@ public final class ExposedService<C> {
     RouteFindings findings = new RouteFindings();
     List<Route<C>> routes = new ArrayList<>();
     for (Operation<C> operation : contract.operations()) {
-      if (!operation.internal()) {
+      if (operation.hasDefaultRoute()) {
         routes.add(defaultRoute(contract, operation));
       }
     }

@@ -24,6 +24,7 @@ import io.actormesh.runtime.link.LocalLink;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.link.NetworkFaults;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.reference.ActorReferences;
 import io.actormesh.runtime.telemetry.HostMetrics;
 import io.actormesh.runtime.telemetry.LinkMetrics;
 import java.time.Duration;
@@ -129,7 +130,7 @@ final class NodeNetwork {
             node.streams(),
             node.config().subscribeTimeout(),
             plan.settings().drain().streamTimeout()),
-        NodeNetwork::codec,
+        name -> codec(name, node.references()),
         accessGate(plan, node, membership),
         node.telemetry().tracing());
   }
@@ -144,9 +145,9 @@ final class NodeNetwork {
         node.metrics().access()::denialCounter);
   }
 
-  private static Optional<PayloadCodec> codec(String codec) {
+  private static Optional<PayloadCodec> codec(String codec, ActorReferences references) {
     try {
-      return Optional.of(Codecs.named(codec));
+      return Optional.of(Codecs.named(codec, references));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

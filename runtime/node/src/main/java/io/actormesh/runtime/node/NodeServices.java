@@ -131,7 +131,7 @@ final class NodeServices {
         new ClientEnvironment.Routing(
             network.endpoints()::route, network.links()::linkTo, plan.policies(), quotas),
         new ClientEnvironment.Encoding(
-            Codecs::named,
+            name -> Codecs.named(name, node.references()),
             PooledByteBufAllocator.DEFAULT,
             new ClientStreams(
                 node.streams(), PooledByteBufAllocator.DEFAULT, node.config().subscribeTimeout()),

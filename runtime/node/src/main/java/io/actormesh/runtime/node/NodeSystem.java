@@ -11,6 +11,7 @@ import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.reference.ActorReferences;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
@@ -59,6 +60,7 @@ final class NodeSystem {
   private final Telemetry telemetry;
   private final HostDispatchers dispatchers;
   private final StreamRunner streams;
+  private final ActorReferences references;
   private final Optional<ClusterTls> tls;
 
   /**
@@ -105,6 +107,8 @@ final class NodeSystem {
             new HostDispatchers(actors, loops.all(), ticker, config.blockingThreshold()),
             HostDispatchers::close);
     this.streams = new StreamRunner(actors, HostDispatchers.POOL);
+    this.references = new ActorReferences(actors);
+    plan.hostings().forEach(hosting -> references.prepare(hosting.contract()));
     this.tls =
         settings.tls().enabled()
             ? Optional.of(ClusterTls.of(actors.classicSystem()))
@@ -218,6 +222,10 @@ final class NodeSystem {
 
   HostDispatchers dispatchers() {
     return dispatchers;
+  }
+
+  ActorReferences references() {
+    return references;
   }
 
   StreamRunner streams() {

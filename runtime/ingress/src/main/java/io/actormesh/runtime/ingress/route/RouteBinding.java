@@ -49,6 +49,11 @@ public final class RouteBinding<C> {
       findings.add(
           message.getSimpleName() + " is an internal operation, which cannot have a route",
           "Remove the route, or remove internal() from the contract");
+    } else if (operation.get().usesReferences()) {
+      findings.add(
+          message.getSimpleName()
+              + " or its reply contains an ActorRef, which HTTP clients cannot send or use",
+          "Remove the route. To push messages to HTTP clients, reply with a Source");
     }
     return operation;
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.RouteException;
@@ -179,7 +180,7 @@ public final class RouteTable {
           FailureCode.NOT_FOUND,
           "The path specifies a service but no operation. Available operations: "
               + service.contract().operations().stream()
-                  .filter(operation -> !operation.internal())
+                  .filter(Operation::hasDefaultRoute)
                   .map(operation -> "POST /" + segments.get(0) + "/" + operation.name())
                   .collect(Collectors.joining(", "))
               + ".");
@@ -190,7 +191,7 @@ public final class RouteTable {
     }
     List<String> operations =
         service.contract().operations().stream()
-            .filter(o -> !o.internal())
+            .filter(Operation::hasDefaultRoute)
             .map(o -> o.name())
             .toList();
     return ProblemDetails.of(
