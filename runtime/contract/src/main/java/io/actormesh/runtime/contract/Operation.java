@@ -250,7 +250,7 @@ public final class Operation<C> {
    * @param fieldValues one value for each of the {@link #fields()}, in the same order; the array is
    *     not retained
    * @param replyTo the reply reference, or null for a one-way operation
-   * @throws RuntimeException if the record's constructor throws
+   * @throws RuntimeException if the message's constructor throws
    */
   public C create(@Nullable Object[] fieldValues, @Nullable ActorRef<?> replyTo) {
     return create(fieldValues, replyTo, argument == null ? null : NO_ARGUMENT);
@@ -264,7 +264,7 @@ public final class Operation<C> {
    * @param replyTo the reply reference, or null for a one-way operation
    * @param argument the streamed argument, whose elements have the shape {@link
    *     #argumentElement()}; ignored if the message has no streamed argument
-   * @throws RuntimeException if the record's constructor throws
+   * @throws RuntimeException if the message's constructor throws
    */
   public C create(
       @Nullable Object[] fieldValues,

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.actormesh.runtime.contract.ContractException.Finding;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ class ContractFindingsTest {
 
   record NoRecordAtAll(Wrong field) implements Shapes {}
 
-  static final class Wrong {}
+  static final class Wrong extends Thread {}
 
   static final class ClassMessage implements Shapes {}
 
@@ -84,7 +83,7 @@ class ContractFindingsTest {
       Exception thrown,
       Date date,
       OptionalInt optionalInt,
-      ArrayList<String> arrayList,
+      java.util.LinkedList<String> linkedList,
       String[] array,
       List<Optional<Optional<String>>> twice,
       Optional<Optional<Optional<String>>> thrice,
@@ -96,7 +95,7 @@ class ContractFindingsTest {
 
   record Line(String item, Wrong wrong) {}
 
-  record Holder(Optional<ActorRef<String>> ref, List<ActorRef<String>> refs) {}
+  record Holder(Optional<ActorRef<Thread>> ref, List<ActorRef<Object>> refs) {}
 
   sealed interface Endless {}
 
@@ -208,13 +207,13 @@ class ContractFindingsTest {
   }
 
   @Test
-  void protocolMustBeSealedInterface() {
+  void protocolNeedsImplementations() {
     assertThat(findings("a", NotSealed.class))
         .singleElement()
         .satisfies(
             finding -> {
               assertThat(finding.where()).isEqualTo("NotSealed");
-              assertThat(finding.fix()).contains("sealed interface NotSealed");
+              assertThat(finding.fix()).contains("including(");
             });
     assertThat(findings("a", String.class)).extracting(Finding::where).containsExactly("String");
   }
@@ -227,23 +226,20 @@ class ContractFindingsTest {
   }
 
   @Test
-  void everyPermittedTypeMustBeAccessibleRecord() {
+  void reportsOnlyMessagesThatCannotBeCarried() {
     assertThat(findings("a", Shapes.class))
         .extracting(Finding::where, Finding::problem)
         .containsExactlyInAnyOrder(
-            tuple("ClassMessage", "the message type is not a record"),
-            tuple("Open", "the interface is not sealed"),
-            tuple("Hidden", "the message type is private, so callers cannot send it"),
             tuple("Generic", "the message type has type parameters"),
             tuple("NoRecordAtAll.field", "cannot serialize the class Wrong"));
   }
 
   @Test
-  void internalMessagesAreNotValidated() {
+  void internalMessagesAreNotValidatedAndCannotHaveSettings() {
     assertThatCode(
             () ->
                 ServiceContract.builder("a", Shapes.class)
-                    .internal(ClassMessage.class, Open.class, Generic.class, NoRecordAtAll.class)
+                    .internal(Open.class, Generic.class, NoRecordAtAll.class)
                     .operation(Hidden.class, op -> op.named("shown"))
                     .build())
         .isInstanceOfSatisfying(
@@ -257,7 +253,9 @@ class ContractFindingsTest {
     assertThat(findings("a", Replies.class))
         .extracting(Finding::where, Finding::problem)
         .containsExactlyInAnyOrder(
-            tuple("Twice.second", "the message has another ActorRef in addition to first"),
+            tuple(
+                "Twice",
+                "the message has several ActorRefs [first, second], and none is named replyTo"),
             tuple("Raw.replyTo", "raw type ActorRef"),
             tuple("RawStatus.replyTo", "raw type StatusReply"),
             tuple("Wild.replyTo", "unsupported wildcard type ?"),
@@ -291,20 +289,20 @@ class ContractFindingsTest {
             "Bad.stream",
             "Bad.raw",
             "Bad.wild",
-            "Bad.bounded",
+            "Bad.bounded[]",
             "Bad.open",
             "Bad.mutable",
             "Bad.thrown",
             "Bad.date",
             "Bad.optionalInt",
-            "Bad.arrayList",
+            "Bad.linkedList",
             "Bad.array",
             "Bad.twice[]",
             "Bad.thrice",
             "Bad.keyed",
             "Bad.line.wrong",
-            "Bad.holders[].ref",
-            "Bad.holders[].refs[]",
+            "Bad.holders[].ref<>",
+            "Bad.holders[].refs[]<>",
             "Bad.done");
     assertThat(found).allSatisfy(finding -> assertThat(finding.fix()).isNotBlank());
   }
@@ -324,10 +322,10 @@ class ContractFindingsTest {
   }
 
   @Test
-  void sealedFieldTypesMustPermitUniquelyNamedRecords() {
+  void sealedFieldTypesMustHaveUniquelyNamedMembers() {
     assertThat(findings("a", Unions.class))
         .extracting(Finding::where)
-        .containsExactlyInAnyOrder("Uses.payment", "Uses.mixed.Constant", "Uses.lost.Found");
+        .containsExactlyInAnyOrder("Uses.payment", "Uses.lost.Found");
   }
 
   @Test

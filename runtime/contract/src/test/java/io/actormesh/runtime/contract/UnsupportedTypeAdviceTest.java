@@ -11,7 +11,6 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ class UnsupportedTypeAdviceTest {
       TimeZone zone,
       Temporal temporal,
       String[] array,
-      Collection<String> collection,
+      Iterable<String> collection,
       SortedSet<String> sortedSet,
       SortedMap<String, String> sortedMap,
       EnumMap<Thread.State, Integer> enumMap,
@@ -72,7 +71,7 @@ class UnsupportedTypeAdviceTest {
       Own own)
       implements Command {}
 
-  static final class Own {}
+  static final class Own extends Thread {}
 
   @Test
   void everyUnsupportedTypeHasSpecificAdvice() {
@@ -111,7 +110,7 @@ class UnsupportedTypeAdviceTest {
         .hasEntrySatisfying("entry", fix -> assertThat(fix).startsWith("use a record with a key"))
         .hasEntrySatisfying("thread", fix -> assertThat(fix).startsWith("copy the data"))
         .hasEntrySatisfying(
-            "own", fix -> assertThat(fix).startsWith("convert the class to a record"))
+            "own", fix -> assertThat(fix).startsWith("copy the data that you need into a record"))
         .hasEntrySatisfying("byBytes", fix -> assertThat(fix).contains("text form"))
         .hasEntrySatisfying("address", fix -> assertThat(fix).startsWith("use a String"))
         .hasEntrySatisfying("stream", fix -> assertThat(fix).startsWith("use byte[]"))
