@@ -5,11 +5,12 @@ import { ShortenedName } from "./parts";
 import type { Calls, Instance, ServiceTraffic, Traffic } from "./types";
 
 const CARD_WIDTH = 184;
-const HEADER_HEIGHT = 62;
+/** The height of a card without its instances: three lines of text, the padding and the border. */
+const HEADER_HEIGHT = 81;
 const ROW_HEIGHT = 22;
 /** The card size on a phone, where three cards must fit side by side. */
 const SMALL_CARD = { width: 106, height: 96 };
-const CALLER = { width: 124, height: 40 };
+const CALLER = { width: 140, height: 40 };
 /** The size and position of the rate label on an edge. */
 const LABEL = { width: 48, height: 18, labelpos: "c" };
 const MARGIN = 10;
@@ -89,7 +90,7 @@ function Card({ box, service, downNodes }: { box: Box; service?: ServiceTraffic;
   if (!service) {
     return (
       <div class="card caller" style={style}>
-        {caller(box.id)}
+        <span title={caller(box.id)}>{caller(box.id)}</span>
       </div>
     );
   }
@@ -97,16 +98,16 @@ function Card({ box, service, downNodes }: { box: Box; service?: ServiceTraffic;
   const more = service.places.length - places.length;
   return (
     <a class={`card ${health(service)}`} style={style} href={`#/services/${encodeURIComponent(service.name)}`}>
-      <strong>{service.name}</strong>
-      {failureRate(service.calls) > 0 && (
-        <em>{share(failureRate(service.calls), service.calls.callsPerSecond)} failed</em>
-      )}
+      <strong title={service.name}>{service.name}</strong>
       <span class="figures">
         <span>{rate(service.calls.callsPerSecond)}/s</span>{" "}
         <span>
           <span class="hidden">99th percentile </span>
           {latency(service.calls.p99Micros)}
         </span>
+      </span>
+      <span class={failureRate(service.calls) > 0 ? "failed fails" : "failed quiet"}>
+        {service.calls.callsPerSecond > 0 ? `${share(failureRate(service.calls), service.calls.callsPerSecond)} failed` : "no calls"}
       </span>
       <span class="places">
         {places.map((instance) => (

@@ -4,6 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.ScreenshotOptions;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard of a real mesh in a real browser. */
 @Tag("extended")
@@ -330,6 +333,43 @@ class DashboardTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1280, 390})
+  void cardContentIsNotClippedAndDoesNotOverlap(int width) throws Exception {
+    mesh.buy(10);
+    JsonNode traffic = mesh.json("traffic");
+    addServiceWithLongNames(traffic);
+    try (Page page = browser.window(width, ColorScheme.LIGHT)) {
+      RecordedResponses responses = RecordedResponses.of(page);
+      for (int failures : List.of(0, 1)) {
+        for (JsonNode service : traffic.path("services")) {
+          ((ObjectNode) service.path("calls"))
+              .put("callsPerSecond", 12_345)
+              .put("failuresPerSecond", failures)
+              .put("rejectedPerSecond", 0);
+        }
+        responses.record("traffic", traffic);
+        page.navigate(mesh.uri("/ui/").toString());
+        assertThat(page.locator(".card.caller")).hasText("Application code");
+        assertThat(page.locator(".card").filter(withText("<0.1 % failed"))).hasCount(5 * failures);
+        assertThat(CardLayoutCheck.problems(page)).isEmpty();
+        Browser.screenshot(page, "dashboard-cards-" + width);
+      }
+    }
+  }
+
+  /** Adds a service with a long name and more endpoints than a card lists. */
+  private static void addServiceWithLongNames(JsonNode traffic) {
+    ObjectNode service = traffic.at("/services/0").deepCopy();
+    service.put("name", "storefront-recommendations");
+    ObjectNode endpoint = (ObjectNode) service.at("/places/0");
+    ArrayNode endpoints = service.putArray("places");
+    for (int i = 0; i < 8; i++) {
+      endpoints.add(endpoint.deepCopy().put("endpoint", "storefront-7d9f8b6c54-x2kqp/" + i));
+    }
+    ((ArrayNode) traffic.path("services")).add(service);
+  }
+
   @Test
   void followsPreferredColorScheme() {
     assertThat(backgroundColor(ColorScheme.LIGHT)).isNotEqualTo(backgroundColor(ColorScheme.DARK));
@@ -362,19 +402,26 @@ class DashboardTest {
         .doesNotContain("unsafe");
   }
 
-  /** Takes the screenshots for the documentation after about 30 seconds of traffic. */
+  /**
+   * Takes the screenshots for the documentation after about 30 seconds of traffic. Run this test
+   * alone, because the other tests cause failed calls that would appear in the screenshots.
+   */
   @Test
   @Timeout(180)
   @EnabledIfSystemProperty(named = "docs.images", matches = "true")
   void takesScreenshotsForDocumentation() throws Exception {
+    // Warm up the JVM, so that the slow first calls do not dominate the latency chart.
+    try (Page blank = browser.window(1280, ColorScheme.LIGHT)) {
+      for (int i = 0; i < 250; i++) {
+        mesh.buy(10);
+        blank.waitForTimeout(100);
+      }
+    }
     try (Page overview = dashboard("", 1280, ColorScheme.LIGHT);
         Page service = dashboard("#/services/pricing", 1280, ColorScheme.DARK);
         Page phone = dashboard("", 390, ColorScheme.LIGHT)) {
       for (int i = 0; i < 250; i++) {
         mesh.buy(10 + (int) (4 * Math.sin(i / 20.0)));
-        if (i % 50 == 0) {
-          var unused = mesh.callWithoutReply(Shop.CHECKOUT);
-        }
         overview.waitForTimeout(100);
       }
       Path images = Path.of("../..", "docs", "images");
