@@ -661,6 +661,14 @@
               <notimestamp>true</notimestamp>
               <!-- Uses the class path, because some Pekko jars have no valid module name. -->
               <legacyMode>true</legacyMode>
+              <!-- The documented classes refer to internal ones, which are resolved from the module's own jar. -->
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
                 <include>io/actormesh/membership/*.java</include>
