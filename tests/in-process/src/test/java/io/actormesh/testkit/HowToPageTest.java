@@ -34,6 +34,16 @@ class HowToPageTest {
     assertThat(blocks(page)).hasSize(2).allSatisfy(compiledIn("CheckedNode"));
   }
 
+  @Test
+  void actorReferencesPageQuotesCompiledCode() throws IOException {
+    String page = Files.readString(Path.of("../../docs/how-to/actor-references.md"));
+
+    assertThat(blocks(page))
+        .map(block -> block.indent(4))
+        .hasSize(1)
+        .allSatisfy(compiledIn("Auction"));
+  }
+
   private static List<String> blocks(String page) {
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
         .matcher(page)
