@@ -97,6 +97,10 @@ class HostGuaranteesTest {
     return keyed().stream().filter(service -> service.kind() != Kind.STASHING).toList();
   }
 
+  static List<Service> supervised() {
+    return all().stream().filter(each -> each.kind() == Kind.SUPERVISED_EVENT_SOURCED).toList();
+  }
+
   private static MeshCluster start(List<Service> services) {
     return MeshCluster.builder()
         .nodes(1)
@@ -222,6 +226,18 @@ class HostGuaranteesTest {
     assertThat(failure).hasMessageContaining("disk full");
     assertThat(failure.started()).isNotEqualTo(Started.NO);
     await().atMost(30, SECONDS).until(() -> succeeds(write(as("ann", service), "afterwards")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("supervised")
+  void aSupervisedExceptionFailsItsCallAndTheNextCallWaitsForRecovery(Service service) {
+    MeshFailure failure =
+        failure(as("ann", service).<String>ask(replyTo -> new Recorder.Fail(KEY, replyTo)));
+
+    assertThat(failure.code()).isEqualTo(FailureCode.SERVICE_FAILED);
+    assertThat(failure).hasMessageContaining("IllegalStateException: invalid command");
+    assertThat(failure.started()).isEqualTo(Started.YES);
+    assertThat(get(write(as("bob", service), "afterwards"))).isEqualTo("bob");
   }
 
   @ParameterizedTest

@@ -38,6 +38,7 @@ final class Recorder {
     EVENT_SOURCED_WITH_BACKOFF(id -> new EventSourced(id, Optional.of(backoff()))),
     DURABLE_STATE(id -> new Durable(id, Optional.empty())),
     DURABLE_STATE_WITH_BACKOFF(id -> new Durable(id, Optional.of(backoff()))),
+    SUPERVISED_EVENT_SOURCED(id -> supervised(new EventSourced(id, Optional.of(backoff())))),
     STASHING(id -> Behaviors.withStash(10, stash -> stashing(FakeStore.of(id), stash, false)));
 
     @SuppressWarnings("ImmutableEnumChecker") // The factory functions are stateless.
@@ -68,7 +69,15 @@ final class Recorder {
 
   record Unknown(String key, ActorRef<String> replyTo) implements Command {}
 
+  /** Makes the command handler throw an exception. */
+  record Fail(String key, ActorRef<String> replyTo) implements Command {}
+
   private Recorder() {}
+
+  private static Behavior<Command> supervised(Behavior<Command> behavior) {
+    return Behaviors.supervise(behavior)
+        .onFailure(IllegalStateException.class, SupervisorStrategy.restart());
+  }
 
   private static BackoffSupervisorStrategy backoff() {
     return SupervisorStrategy.restartWithBackoff(Duration.ofMillis(50), Duration.ofMillis(200), 0);
@@ -141,6 +150,8 @@ final class Recorder {
           return Effect().reply(open.replyTo(), user).thenUnstashAll();
         } else if (command instanceof WhoAmI request) {
           return closed ? Effect().stash() : Effect().reply(request.replyTo(), user);
+        } else if (command instanceof Fail) {
+          throw new IllegalStateException("invalid command");
         }
         return Effect().unhandled();
       };

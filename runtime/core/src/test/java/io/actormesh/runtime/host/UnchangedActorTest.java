@@ -216,14 +216,14 @@ class UnchangedActorTest {
   }
 
   @Test
-  void exceptionInSelfSupervisedActorFailsCallAtDeadline() {
+  void exceptionInSelfSupervisedActorFailsCallAndKeepsInstance() {
     mesh.serve(
         () ->
             Behaviors.supervise(Behaviors.setup((ActorContext<Command> context) -> throwing()))
                 .onFailure(IllegalStateException.class, SupervisorStrategy.restart()));
-    FakeCall thrown = mesh.call(mesh.say("throw").withTimeout(Duration.ofMillis(100)));
+    FakeCall thrown = mesh.call(mesh.say("throw"));
     assertThat(mesh.call(mesh.say("x")).awaitReply()).isEqualTo("x");
-    assertThat(thrown.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
+    assertThat(thrown.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
     assertThat(mesh.counters.replaced).hasValue(0);
     assertThat(seen).containsExactly("started", "started");
     FakeCall unhandled = mesh.call(mesh.check("x"));

@@ -20,7 +20,7 @@ enum ActorPhase {
    */
   WRITING(false),
 
-  /** The persistent behavior has failed. Its supervisor would stash a command until the restart. */
+  /** The behavior has failed, and its supervisor would stash a command until the restart. */
   RESTARTING(false);
 
   private final boolean acceptsCommands;

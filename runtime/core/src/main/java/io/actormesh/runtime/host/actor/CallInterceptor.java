@@ -95,7 +95,8 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
     } catch (Throwable failure) {
       // The supervisor will restart the actor, but its calls are failed immediately so that their
       // callers do not have to wait for that.
-      instance.lifecycle().onActorTerminated(RefusalMessages.actorFailed(describe(), failure));
+      Throwable cause = PekkoInternals.unwrapUnstashed(failure);
+      instance.lifecycle().onActorTerminated(RefusalMessages.actorFailed(describe(), cause));
       throw failure;
     }
   }

@@ -4,20 +4,23 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.internal.BehaviorImpl;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
+import org.apache.pekko.actor.typed.internal.RestartSupervisor;
+import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
 import org.apache.pekko.actor.typed.internal.StashBufferImpl;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import scala.Product;
+import org.apache.pekko.actor.typed.internal.UnstashException;
 
 /**
  * Inspects properties of a running behavior for which Pekko has no public API: whether a persistent
- * actor would stash a command, which persistence ID it has, and whether the current message was
- * unstashed.
+ * actor or a supervisor would stash a command, which supervisors and persistence ID it has, and
+ * whether the current message was unstashed.
  *
  * <p>Pekko Persistence is identified by class names, because it is an optional dependency. {@code
- * HostGuaranteesTest} fails if a Pekko release changes any of these details.
+ * HostGuaranteesTest} or {@code SupervisionTest} fails if a Pekko release changes any of these details.
  */
 public final class PekkoInternals {
 
@@ -35,7 +38,21 @@ public final class PekkoInternals {
         }
       };
 
+  /** The field of a restart supervisor that is non-null while it stashes all messages. */
+  private static final Field RESTART_IN_PROGRESS = restartInProgressField();
+
   private PekkoInternals() {}
+
+  private static Field restartInProgressField() {
+    for (Field field : RestartSupervisor.class.getDeclaredFields()) {
+      // The Scala compiler may prefix the name of a private field with the name of its class.
+      if (field.getName().endsWith("restartingInProgress")) {
+        field.setAccessible(true);
+        return field;
+      }
+    }
+    throw new IllegalStateException("This version of Pekko is not supported.");
+  }
 
   private static ActorPhase phaseOf(String className) {
     if (!className.startsWith(PERSISTENCE)) {
@@ -47,16 +64,14 @@ public final class PekkoInternals {
     return className.contains(".Running$") ? ActorPhase.WRITING : ActorPhase.RECOVERING;
   }
 
-  /**
-   * Returns the phase of an actor.
-   *
-   * @param started the actor's current behavior, which must already be started
-   * @param previous the phase of the actor's previous behavior
-   */
-  static ActorPhase phase(Behavior<?> started, ActorPhase previous) {
+  /** Returns the phase of an actor, whose current behavior must already be started. */
+  static ActorPhase phase(Behavior<?> started) {
     Behavior<?> innermost = started;
     boolean persistent = false;
     while (innermost instanceof InterceptorImpl<?, ?> layer) {
+      if (isRestarting(ObservedSupervisor.unwrap(layer.interceptor()))) {
+        return ActorPhase.RESTARTING;
+      }
       persistent |= PHASES.get(layer.interceptor().getClass()) != ActorPhase.PLAIN;
       innermost = layer.nestedBehavior();
     }
@@ -64,9 +79,45 @@ public final class PekkoInternals {
       ActorPhase phase = PHASES.get(innermost.getClass());
       return phase == ActorPhase.PLAIN ? ActorPhase.RECOVERING : phase;
     }
-    // A supervisor replaces a failed behavior with Behaviors.empty() until the restart.
-    boolean restarting = previous != ActorPhase.PLAIN && innermost.equals(Behaviors.empty());
-    return restarting ? ActorPhase.RESTARTING : ActorPhase.PLAIN;
+    return ActorPhase.PLAIN;
+  }
+
+  /** Returns whether an interceptor is a supervisor that waits for a backoff or for children. */
+  private static boolean isRestarting(BehaviorInterceptor<?, ?> interceptor) {
+    try {
+      return restarts(interceptor) && RESTART_IN_PROGRESS.get(interceptor) != null;
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("This version of Pekko is not supported.", e);
+    }
+  }
+
+  /** Returns whether an interceptor is a supervisor with a restart or backoff strategy. */
+  static boolean restarts(BehaviorInterceptor<?, ?> interceptor) {
+    return interceptor instanceof RestartSupervisor<?, ?>;
+  }
+
+  private static boolean isSupervisor(BehaviorInterceptor<?, ?> interceptor) {
+    return restarts(interceptor) || interceptor instanceof ResumeSupervisor<?, ?>;
+  }
+
+  /** Returns whether a started behavior has an undecorated restart or resume supervisor. */
+  static boolean hasSupervisor(Behavior<?> started) {
+    return started instanceof InterceptorImpl<?, ?> layer
+        && (isSupervisor(layer.interceptor()) || hasSupervisor(layer.nestedBehavior()));
+  }
+
+  /** Returns a copy of a started behavior with its restart and resume supervisors replaced. */
+  @SuppressWarnings("unchecked") // Each replacement accepts the same messages as the original.
+  static <C> Behavior<C> replaceSupervisors(
+      Behavior<C> started, UnaryOperator<BehaviorInterceptor<Object, Object>> replacement) {
+    if (!(started instanceof InterceptorImpl<?, ?> layer)) {
+      return started;
+    }
+    var interceptor = (BehaviorInterceptor<Object, Object>) layer.interceptor();
+    return (Behavior<C>)
+        new InterceptorImpl<>(
+            isSupervisor(interceptor) ? replacement.apply(interceptor) : interceptor,
+            replaceSupervisors((Behavior<Object>) layer.nestedBehavior(), replacement));
   }
 
   /**
@@ -107,20 +158,14 @@ public final class PekkoInternals {
     return behavior instanceof BehaviorImpl.FailedBehavior;
   }
 
-  /**
-   * Returns the exception contained in a failure message from a persistence plugin, or empty for
-   * any other message.
-   */
-  static Optional<Throwable> storeFailure(Object message) {
-    if (message instanceof Product fields
-        && message.getClass().getName().startsWith("org.apache.pekko.persistence.")) {
-      for (int i = 0; i < fields.productArity(); i++) {
-        if (fields.productElement(i) instanceof Throwable cause) {
-          return Optional.of(cause);
-        }
-      }
-    }
-    return Optional.empty();
+  /** Returns whether an exception is Pekko's wrapper for the failure of an unstashed message. */
+  static boolean isUnstashFailure(Throwable thrown) {
+    return thrown instanceof UnstashException<?>;
+  }
+
+  /** Returns an exception without Pekko's wrappers for the failure of an unstashed message. */
+  static Throwable unwrapUnstashed(Throwable thrown) {
+    return thrown instanceof UnstashException<?> wrapper ? unwrapUnstashed(wrapper.cause()) : thrown;
   }
 
   /**

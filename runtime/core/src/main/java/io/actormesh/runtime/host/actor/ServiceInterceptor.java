@@ -4,6 +4,7 @@ import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.reply.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter.Outcome;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A persistent behavior stashes commands while it recovers or writes, and a stashed command
  * would run without its context, its deadline or any limit. The interceptor therefore tracks the
  * behavior's {@link ActorPhase} and defers calls until the behavior can handle them immediately. A
- * one-way call that persists data completes when the write completes.
+ * one-way call that persists data completes when the write completes. Calls are also deferred while
+ * the application's supervisor delays a restart.
  *
  * <p>An interceptor must be used only on its actor's thread.
  */
@@ -34,8 +36,11 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private ActorPhase phase = ActorPhase.PLAIN;
   private long phaseStartNanos;
 
-  /** The call that triggered the current write, or null if the behavior is not writing. */
-  private @Nullable HostedCall<C> writingCall;
+  /** The call that has just run or that triggered the current write, or null if there is none. */
+  private @Nullable HostedCall<C> currentCall;
+
+  /** The exception that a supervisor handled during the current message, or null. */
+  private @Nullable SupervisedFailure supervisedFailure;
 
   /**
    * The rejection for calls that arrive between a failed recovery and the supervisor's next
@@ -84,7 +89,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
-    return observe(context, target.start(context), null);
+    return observe(context, target.start(context));
   }
 
   @Override
@@ -93,7 +98,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!isCall(message)) {
       mayHaveStashed = true;
-      return resume(context, observe(context, forward(context, (C) message, target), message));
+      return resume(context, observe(context, forward(context, (C) message, target)));
     }
     if (phase.acceptsCommands()) {
       return runCall(message, context, target);
@@ -121,7 +126,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     Behavior<C> next = target.apply(context, signal);
     return signal instanceof PostStop || signal instanceof PreRestart
         ? next
-        : resume(context, observe(context, next, signal));
+        : resume(context, observe(context, next));
   }
 
   /** Applies the behavior to a started call, and returns the next behavior. */
@@ -132,11 +137,12 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       call.fail(RefusalMessages.unhandled(call.operation()), Outcome.IGNORED);
       return result;
     }
-    if (!mayHaveStashed && call.state() != CallState.COMPLETED) {
+    if (call.state() != CallState.COMPLETED) {
       mayHaveStashed = true;
+      call.awaitReplyFrom(this);
     }
-    writingCall = call;
-    return observe(context, result, message);
+    currentCall = call;
+    return observe(context, result);
   }
 
   /**
@@ -160,42 +166,42 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
         && Behavior.isAlive(result);
   }
 
-  /**
-   * Starts the behavior that resulted from a message, and updates the phase.
-   *
-   * @param trigger the message or signal that was handled, or null when the actor starts
-   */
+  /** Starts the behavior that resulted from a message, and updates the phase and the calls. */
   @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
-  private Behavior<C> observe(
-      TypedActorContext<?> context, Behavior<C> result, @Nullable Object trigger) {
+  private Behavior<C> observe(TypedActorContext<?> context, Behavior<C> result) {
     Behavior<C> next =
         isNew(result) ? Behavior.start(result, (TypedActorContext<C>) context) : result;
+    ActorPhase before = phase;
     if (isNew(next)) {
-      ActorPhase before = phase;
-      ActorPhase after = PekkoInternals.phase(next, before);
-      if (after != before) {
-        recordPhaseEnd(!before.failsInto(after));
-        phase = after;
-      }
-      wasReady |= phase.acceptsCommands();
-      if (phase != ActorPhase.RESTARTING) {
-        recoveryRejection = null;
-      }
-      if (trigger != null && before.failsInto(phase)) {
-        onRestart(before, PekkoInternals.storeFailure(trigger).orElse(null));
-      }
+      next = ObservedSupervisor.decorate(next, this);
+      enter(PekkoInternals.phase(next));
     } else if (!Behavior.isAlive(next)) {
       recordPhaseEnd(!PekkoInternals.isFailed(next));
     }
-    if (writingCall != null && (phase != ActorPhase.WRITING || !Behavior.isAlive(next))) {
+    if (supervisedFailure != null || before.failsInto(phase)) {
+      failCalls(before);
+    }
+    if (currentCall != null && (phase != ActorPhase.WRITING || !Behavior.isAlive(next))) {
       // If the actor has failed, the call is left open here. The host fails it later, when the
       // exception is known.
-      if (writingCall.oneWay() && !PekkoInternals.isFailed(next)) {
-        writingCall.completeOneWay();
+      if (currentCall.oneWay() && !PekkoInternals.isFailed(next)) {
+        currentCall.completeOneWay();
       }
-      writingCall = null;
+      currentCall = null;
     }
     return next;
+  }
+
+  private void enter(ActorPhase next) {
+    boolean restarted = supervisedFailure != null && supervisedFailure.restarted();
+    if (next != phase || restarted) {
+      recordPhaseEnd(!restarted && !phase.failsInto(next));
+      phase = next;
+    }
+    wasReady |= phase.acceptsCommands();
+    if (phase != ActorPhase.RESTARTING) {
+      recoveryRejection = null;
+    }
   }
 
   private void recordPhaseEnd(boolean succeeded) {
@@ -208,23 +214,36 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     phaseStartNanos = now;
   }
 
+  /** Records an exception that the application's supervisor has just handled. */
+  final void onSupervised(SupervisedFailure failure) {
+    supervisedFailure = failure;
+  }
+
   /**
-   * Fails the affected calls after the behavior's own supervisor has handled a failure. The actor's
+   * Fails the affected calls after the application's supervisor has handled a failure. The actor's
    * parent is not notified of such a failure, so it cannot fail them.
    */
-  private void onRestart(ActorPhase failedIn, @Nullable Throwable storeFailure) {
-    if (writingCall != null) {
-      writingCall.fail(
-          storeFailure == null
-              ? Refusal.of(
-                  RefusalReason.FAILED, "the actor failed and is being restarted by its supervisor")
-              : RefusalMessages.writeFailed(describe(), storeFailure),
-          Outcome.IGNORED);
-      writingCall = null;
+  private void failCalls(ActorPhase failedIn) {
+    SupervisedFailure failure = supervisedFailure;
+    supervisedFailure = null;
+    // The exception is unknown if a new supervisor caught it while starting its behavior.
+    Refusal refusal =
+        failure == null
+            ? Refusal.of(
+                RefusalReason.FAILED, "the actor failed and is being restarted by its supervisor")
+            : RefusalMessages.actorFailed(describe(), failure.cause());
+    if (currentCall != null) {
+      currentCall.fail(refusal, Outcome.IGNORED);
+      currentCall = null;
     }
-    if (failedIn == ActorPhase.RECOVERING && storeFailure != null) {
-      recoveryRejection = RefusalMessages.stateUnavailable(describe(), storeFailure);
-      rejectDeferred(recoveryRejection);
+    if (failure == null) {
+      return;
+    }
+    failure.failEarlierCalls(this, refusal);
+    if (failedIn == ActorPhase.RECOVERING && StoreFailures.isStoreFailure(failure.cause())) {
+      Refusal unavailable = RefusalMessages.stateUnavailable(describe(), failure.cause());
+      recoveryRejection = phase == ActorPhase.RESTARTING ? unavailable : null;
+      rejectDeferred(unavailable);
     }
   }
 }

@@ -49,6 +49,7 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
 
   @Override
   public void accept(HostedCall<C> call) {
+    call.failIfGracePeriodElapsed(now);
     if (call.isExpired(now)) {
       onDeadlinePassed(call);
       return;

@@ -82,6 +82,14 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   private @Nullable MeshSpan span;
   private @Nullable InboundLimitedCall limitedCall;
 
+  /** The actor whose handler returned without completing this call. Only that actor writes it. */
+  private @Nullable Object actor;
+
+  private volatile @Nullable PendingFailure pendingFailure;
+
+  /** A failure that takes effect at the given time unless the call has been answered. */
+  private record PendingFailure(Refusal refusal, long dueNanos) {}
+
   HostedCall(InboundCall inbound, OperationBinding<C> binding, Instance<C> instance) {
     this.inbound = inbound;
     this.binding = binding;
@@ -339,6 +347,41 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
       release(outcome);
     } else {
       releaseIfOverdue(outcome);
+    }
+  }
+
+  /** Records that the handler of an actor has returned without completing this call. */
+  public void awaitReplyFrom(Object handlingActor) {
+    actor = handlingActor;
+  }
+
+  /** Returns whether {@link #awaitReplyFrom} was invoked for an actor. Runs on that actor. */
+  public boolean isAwaitingReplyFrom(Object handlingActor) {
+    return handlingActor.equals(actor);
+  }
+
+  /** Returns the reply reference, or null if this call is one-way or has not started. */
+  public @Nullable ReplyRef replyRef() {
+    return replyRef;
+  }
+
+  /**
+   * Fails this call unless it is answered within a grace period. The period is limited to half of
+   * the call's remaining time, so that the caller receives the cause instead of a timeout. Only the
+   * first invocation has an effect.
+   */
+  public void failUnlessAnswered(Refusal refusal, long nowNanos, long graceNanos) {
+    if (pendingFailure == null) {
+      long delayNanos = Math.min(graceNanos, timeLeftNanos(nowNanos) / 2);
+      pendingFailure = new PendingFailure(refusal, nowNanos + delayNanos);
+    }
+  }
+
+  /** Fails this call if the grace period of {@link #failUnlessAnswered} has elapsed. */
+  void failIfGracePeriodElapsed(long nowNanos) {
+    PendingFailure pending = pendingFailure;
+    if (pending != null && nowNanos - pending.dueNanos() >= 0) {
+      fail(pending.refusal(), Limiter.Outcome.IGNORED);
     }
   }
 

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRefProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -265,6 +266,11 @@ public final class Instance<C> {
    */
   public void rejectQueued(Refusal refusal) {
     openCalls.rejectQueued(refusal);
+  }
+
+  /** Applies an action to each queued, running or overdue call. */
+  public void forEachCall(Consumer<HostedCall<?>> action) {
+    openCalls.forEach(action::accept);
   }
 
   /**

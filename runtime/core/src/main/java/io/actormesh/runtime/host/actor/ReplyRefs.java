@@ -1,0 +1,52 @@
+package io.actormesh.runtime.host.actor;
+
+import io.actormesh.runtime.host.reply.ReplyRef;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the reply references in an arbitrary message, which need not belong to a contract. */
+final class ReplyRefs {
+
+  /** The search depth that finds the reply reference of a command within a wrapper message. */
+  private static final int MAX_DEPTH = 2;
+
+  private ReplyRefs() {}
+
+  /** Returns an identity set, because the equality of references would register their paths. */
+  static Set<ReplyRef> in(Object message) {
+    Set<ReplyRef> found = Collections.newSetFromMap(new IdentityHashMap<>());
+    collect(message, MAX_DEPTH, found);
+    return found;
+  }
+
+  private static void collect(@Nullable Object value, int depth, Set<ReplyRef> found) {
+    try {
+      if (value instanceof ActorRef<?> reference) {
+        if (Adapter.toClassic(reference) instanceof ReplyRef replyRef) {
+          found.add(replyRef);
+        }
+      } else if (value != null && depth > 0) {
+        collectFields(value, depth - 1, found);
+      }
+    } catch (IllegalAccessException | UnsupportedOperationException | LinkageError ignored) {
+      // The value is a reference without a classic counterpart, or reflection cannot inspect it.
+    }
+  }
+
+  private static void collectFields(Object owner, int depth, Set<ReplyRef> found)
+      throws IllegalAccessException {
+    for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+          collect(field.get(owner), depth, found);
+        }
+      }
+    }
+  }
+}
