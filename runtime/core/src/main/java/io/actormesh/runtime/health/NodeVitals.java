@@ -5,11 +5,13 @@ import io.actormesh.runtime.telemetry.VitalsSnapshot;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -32,16 +34,23 @@ public final class NodeVitals implements AutoCloseable {
   private final Ticker ticker;
   private final List<GarbageCollectorMXBean> collectors = stopTheWorldCollectors();
   private final PauseDetector pauseDetector;
-  private final List<StarvedPoolDetector> poolDetectors;
+  private final Supplier<List<WatchedThreads>> pools;
   private final ScheduledThreadPoolExecutor scheduler;
+  private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private long lastNanos;
 
-  /** Creates a monitor for the given thread pools and starts it. */
-  public NodeVitals(Ticker ticker, List<WatchedThreads> pools) {
+  /**
+   * Creates a monitor and starts it.
+   *
+   * @param pools returns the current thread pools, which are identified by their names and
+   *     executors
+   */
+  public NodeVitals(Ticker ticker, Supplier<List<WatchedThreads>> pools) {
     this.ticker = ticker;
     this.lastNanos = ticker.nowNanos();
     this.pauseDetector = new PauseDetector(PERIOD_NANOS, lastNanos, totalGcNanos());
-    this.poolDetectors = pools.stream().map(StarvedPoolDetector::new).toList();
+    this.pools = pools;
+    updateDetectors();
     this.scheduler = new ScheduledThreadPoolExecutor(1, NodeVitals::newThread);
     var unused =
         scheduler.scheduleWithFixedDelay(
@@ -62,10 +71,26 @@ public final class NodeVitals implements AutoCloseable {
       long elapsedNanos = Math.min(now - lastNanos, 2 * PERIOD_NANOS);
       lastNanos = now;
       pauseDetector.poll(now, totalGcNanos());
+      updateDetectors();
       poolDetectors.forEach(detector -> detector.poll(elapsedNanos));
     } catch (RuntimeException e) {
       LOG.error("Failed to check for JVM pauses and thread pool starvation", e);
     }
+  }
+
+  /** Adds detectors for new pools and removes those of pools that no longer exist. */
+  private void updateDetectors() {
+    Map<List<?>, StarvedPoolDetector> existing = new HashMap<>();
+    poolDetectors.forEach(detector -> existing.put(keyOf(detector.threads()), detector));
+    poolDetectors =
+        pools.get().stream()
+            .map(
+                pool -> existing.computeIfAbsent(keyOf(pool), key -> new StarvedPoolDetector(pool)))
+            .toList();
+  }
+
+  private static List<?> keyOf(WatchedThreads pool) {
+    return List.of(pool.name(), pool.executors());
   }
 
   /** Returns one message for each current problem of this node. */

@@ -48,6 +48,10 @@ final class StarvedPoolDetector {
     }
   }
 
+  WatchedThreads threads() {
+    return threads;
+  }
+
   String name() {
     return threads.name();
   }
@@ -69,6 +73,6 @@ final class StarvedPoolDetector {
         "The %s thread pool is starved (a task has been waiting for %.1f s): %s.",
         name(),
         waited / 1e9,
-        threads.effect());
+        threads.effect().get());
   }
 }

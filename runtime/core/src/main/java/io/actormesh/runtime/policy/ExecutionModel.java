@@ -3,8 +3,8 @@ package io.actormesh.runtime.policy;
 /** The threads that run a service's instances. */
 public enum ExecutionModel {
   /**
-   * A thread pool sized to the number of CPU cores. Safe for handlers that are CPU-intensive or
-   * block occasionally.
+   * A thread pool that all services share, sized to the number of CPU cores. Safe for handlers that
+   * are CPU-intensive or block occasionally.
    */
   DISPATCHER,
   /**
@@ -12,5 +12,10 @@ public enum ExecutionModel {
    * thread handoff. Use this only for short, non-blocking handlers. If a handler blocks the event
    * loop, the node logs a warning and moves its service to the thread pool.
    */
-  EVENT_LOOP
+  EVENT_LOOP,
+  /**
+   * A thread pool for this service alone, with at most {@link ServicePolicy#blockingThreads}
+   * threads. Use this for handlers that block, for example on JDBC or file I/O.
+   */
+  BLOCKING
 }

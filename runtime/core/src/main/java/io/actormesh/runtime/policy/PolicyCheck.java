@@ -3,6 +3,7 @@ package io.actormesh.runtime.policy;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.router.traffic.Groups;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.StrictConfig;
 import io.actormesh.runtime.config.UnitFormat;
@@ -35,6 +36,23 @@ final class PolicyCheck {
               + " never be queued",
           "Set throttle.queue-bytes to at least "
               + UnitFormat.formatBytes(merged.get(PolicyKeys.MAX_PAYLOAD)));
+    }
+  }
+
+  /** Warns if a service sets the size of a thread pool that it does not use. */
+  static void checkUnused(
+      StrictConfig section, SettingsLayer own, SettingsLayer defaults, Findings findings) {
+    String threads = PolicyKeys.BLOCKING_THREADS.path();
+    String execution = PolicyKeys.EXECUTION.path();
+    if (own.has(PolicyKeys.BLOCKING_THREADS)
+        && section.isValid(threads, execution)
+        && own.withFallback(defaults).get(PolicyKeys.EXECUTION) != ExecutionModel.BLOCKING) {
+      findings.add(
+          Finding.warning(
+              section.path(threads),
+              section.origin(threads),
+              "this setting has no effect, because the service does not have its own thread pool",
+              "Set " + section.path(execution) + " = blocking"));
     }
   }
 

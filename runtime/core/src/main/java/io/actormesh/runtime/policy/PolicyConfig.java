@@ -50,6 +50,7 @@ final class PolicyConfig {
       if (!name.equals(DEFAULT)) {
         ServiceLayers layers = ServiceLayers.read(root.section(name));
         PolicyCheck.checkConflicts(root.section(name), layers.service(), defaults);
+        PolicyCheck.checkUnused(root.section(name), layers.service(), defaults, findings);
         TrafficGroups.check(root.section(name), layers.service(), groups);
         services.put(name, layers);
       }

@@ -20,6 +20,8 @@ final class PolicyKeys {
       choice("codec", ServicePolicy::codec, List.of("cbor", "kryo"));
   static final PolicyKey<ServicePolicy, ExecutionModel> EXECUTION =
       constant("execution", ServicePolicy::execution, ExecutionModel.class);
+  static final PolicyKey<ServicePolicy, Integer> BLOCKING_THREADS =
+      number("blocking-threads", ServicePolicy::blockingThreads, 1024);
   static final PolicyKey<ServicePolicy, Integer> INSTANCES =
       number("instances", ServicePolicy::instances, 1024);
   static final PolicyKey<ServicePolicy, Long> MAX_PAYLOAD =
@@ -41,7 +43,7 @@ final class PolicyKeys {
   /** The settings that apply to a service as a whole. */
   static final List<PolicyKey<ServicePolicy, ?>> SERVICE =
       Stream.of(
-              List.of(CODEC, EXECUTION, INSTANCES, MAX_PAYLOAD),
+              List.of(CODEC, EXECUTION, BLOCKING_THREADS, INSTANCES, MAX_PAYLOAD),
               BalanceKeys.ALL,
               EjectionKeys.ALL,
               TrafficKeys.ALL,

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  * @param health the health check settings
  * @param defaults the policy for operations that are not in {@code operations}
  * @param operations the policies of operations that differ from {@code defaults}, by name
+ * @param blockingThreads the size of the service's thread pool if {@code execution} is {@link
+ *     ExecutionModel#BLOCKING}, 1 to 1024
  */
 public record ServicePolicy(
     String service,
@@ -50,10 +52,49 @@ public record ServicePolicy(
     Restart restart,
     Health health,
     OperationPolicy defaults,
-    Map<String, OperationPolicy> operations) {
+    Map<String, OperationPolicy> operations,
+    int blockingThreads) {
+
+  private static final int DEFAULT_BLOCKING_THREADS = 16;
 
   public ServicePolicy {
     operations = Map.copyOf(operations);
+  }
+
+  /** Creates a policy with the default of 16 for {@code blockingThreads}. */
+  public ServicePolicy(
+      String service,
+      String codec,
+      ExecutionModel execution,
+      int instances,
+      int maxPayload,
+      BalanceSettings balance,
+      EjectionSettings ejection,
+      TrafficPolicy traffic,
+      AccessPolicy access,
+      Throttle throttle,
+      BudgetSettings retryBudget,
+      Restart restart,
+      Health health,
+      OperationPolicy defaults,
+      Map<String, OperationPolicy> operations) {
+    this(
+        service,
+        codec,
+        execution,
+        instances,
+        maxPayload,
+        balance,
+        ejection,
+        traffic,
+        access,
+        throttle,
+        retryBudget,
+        restart,
+        health,
+        defaults,
+        operations,
+        DEFAULT_BLOCKING_THREADS);
   }
 
   /**

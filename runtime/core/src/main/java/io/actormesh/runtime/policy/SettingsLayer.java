@@ -94,7 +94,8 @@ final class SettingsLayer {
         new ServicePolicy.Restart(get(PolicyKeys.MIN_BACKOFF), get(PolicyKeys.MAX_BACKOFF)),
         HealthKeys.of(this),
         operationPolicy(),
-        operations);
+        operations,
+        get(PolicyKeys.BLOCKING_THREADS));
   }
 
   OperationPolicy operationPolicy() {

@@ -176,6 +176,9 @@ class ConfiguredPoliciesTest {
       strings = {
         "default.codec = json",
         "default.execution = event_loop",
+        "default.blocking-threads = 0",
+        "greeter.blocking-threads = 1025",
+        "greeter.blocking-threads = 8",
         "default.instances = 0",
         "default.instances = 1025",
         "default.max-payload = 1 B",

@@ -1,9 +1,16 @@
 package io.actormesh.runtime.node;
 
+import static java.util.stream.Collectors.joining;
+
+import com.typesafe.config.ConfigUtil;
 import io.actormesh.runtime.health.WatchedThreads;
+import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -15,17 +22,34 @@ final class MonitoredPools {
   private MonitoredPools() {}
 
   /**
-   * Returns the pools to monitor.
+   * Returns a supplier of the pools to monitor, which change as services are hosted and withdrawn.
    *
    * @param loops the event loops
    * @param callbacks the executors that run callbacks on the futures returned by the mesh
    */
-  static List<WatchedThreads> of(
-      ActorSystem<?> system, List<? extends Executor> loops, List<Executor> callbacks) {
+  static Supplier<List<WatchedThreads>> of(
+      ActorSystem<?> system,
+      HostDispatchers dispatchers,
+      List<? extends Executor> loops,
+      List<Executor> callbacks) {
+    List<WatchedThreads> shared = sharedPools(system, dispatchers, loops, callbacks);
+    return () ->
+        Stream.concat(
+                shared.stream(), dispatchers.blockingPools().stream().map(MonitoredPools::watch))
+            .toList();
+  }
+
+  private static List<WatchedThreads> sharedPools(
+      ActorSystem<?> system,
+      HostDispatchers dispatchers,
+      List<? extends Executor> loops,
+      List<Executor> callbacks) {
     return List.of(
         new WatchedThreads("event-loop", "other nodes treat this node as unresponsive", loops),
         new WatchedThreads(
-            "service", "calls are delayed", dispatcher(system, HostDispatchers.POOL)),
+            "service",
+            () -> "calls are delayed. " + describeOccupants(dispatchers.sharedPoolOccupants()),
+            dispatcher(system, HostDispatchers.POOL)),
         new WatchedThreads("callback", "callbacks on call results are delayed", callbacks),
         new WatchedThreads(
             "default",
@@ -35,6 +59,47 @@ final class MonitoredPools {
             "cluster",
             "other nodes may mark this node unreachable",
             dispatcher(system, CLUSTER_DISPATCHER)));
+  }
+
+  private static WatchedThreads watch(BlockingPool pool) {
+    return new WatchedThreads(
+        "blocking:" + pool.service(),
+        "calls to "
+            + pool.service()
+            + " are delayed. Check what its handlers wait for, or raise "
+            + setting(pool.service(), BlockingPool.THREADS)
+            + " (currently "
+            + pool.threads()
+            + ")",
+        List.of(pool.probeExecutor()));
+  }
+
+  /** Returns the services that occupy the shared pool, the largest first, followed by the fix. */
+  private static String describeOccupants(Map<String, Integer> threadsByService) {
+    if (threadsByService.isEmpty()) {
+      return "No handler is running, so look for streams and for futures on a service's execution"
+          + " context. If a service blocks, give it its own thread pool:"
+          + " actormesh.services.<name>.execution = blocking";
+    }
+    List<Map.Entry<String, Integer>> occupants =
+        threadsByService.entrySet().stream()
+            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+            .toList();
+    return "Its threads are occupied by "
+        + occupants.stream().map(MonitoredPools::describeOccupant).collect(joining(", "))
+        + ". If a service blocks, give it its own thread pool: "
+        + occupants.stream()
+            .map(occupant -> setting(occupant.getKey(), "execution") + " = blocking")
+            .collect(joining(", "));
+  }
+
+  private static String describeOccupant(Map.Entry<String, Integer> occupant) {
+    int threads = occupant.getValue();
+    return occupant.getKey() + " (" + threads + (threads == 1 ? " thread)" : " threads)");
+  }
+
+  private static String setting(String service, String key) {
+    return ConfigUtil.joinPath("actormesh", "services", service, key);
   }
 
   private static List<Executor> defaultDispatcher(ActorSystem<?> system) {

@@ -20,7 +20,8 @@ import org.apache.pekko.actor.typed.internal.UnstashException;
  * whether the current message was unstashed.
  *
  * <p>Pekko Persistence is identified by class names, because it is an optional dependency. {@code
- * HostGuaranteesTest} or {@code SupervisionTest} fails if a Pekko release changes any of these details.
+ * HostGuaranteesTest} or {@code SupervisionTest} fails if a Pekko release changes any of these
+ * details.
  */
 public final class PekkoInternals {
 
@@ -165,7 +166,9 @@ public final class PekkoInternals {
 
   /** Returns an exception without Pekko's wrappers for the failure of an unstashed message. */
   static Throwable unwrapUnstashed(Throwable thrown) {
-    return thrown instanceof UnstashException<?> wrapper ? unwrapUnstashed(wrapper.cause()) : thrown;
+    return thrown instanceof UnstashException<?> wrapper
+        ? unwrapUnstashed(wrapper.cause())
+        : thrown;
   }
 
   /**

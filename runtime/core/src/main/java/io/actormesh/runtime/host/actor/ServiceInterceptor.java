@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
+import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
@@ -89,12 +90,27 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
-    return observe(context, target.start(context));
+    ThreadOccupancy.Slot thread = instance.occupyThread();
+    try {
+      return observe(context, target.start(context));
+    } finally {
+      thread.leave();
+    }
   }
 
   @Override
-  @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
   public final Behavior<C> aroundReceive(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    ThreadOccupancy.Slot thread = instance.occupyThread();
+    try {
+      return receive(context, message, target);
+    } finally {
+      thread.leave();
+    }
+  }
+
+  @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
+  private Behavior<C> receive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!isCall(message)) {
       mayHaveStashed = true;
@@ -123,10 +139,15 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   @Override
   public final Behavior<C> aroundSignal(
       TypedActorContext<Object> context, Signal signal, SignalTarget<C> target) {
-    Behavior<C> next = target.apply(context, signal);
-    return signal instanceof PostStop || signal instanceof PreRestart
-        ? next
-        : resume(context, observe(context, next));
+    ThreadOccupancy.Slot thread = instance.occupyThread();
+    try {
+      Behavior<C> next = target.apply(context, signal);
+      return signal instanceof PostStop || signal instanceof PreRestart
+          ? next
+          : resume(context, observe(context, next));
+    } finally {
+      thread.leave();
+    }
   }
 
   /** Applies the behavior to a started call, and returns the next behavior. */

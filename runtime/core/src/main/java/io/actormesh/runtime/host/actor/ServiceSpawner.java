@@ -7,7 +7,6 @@ import io.actormesh.runtime.host.actor.ServiceSupervisor.Command;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
 import java.util.Collection;
@@ -56,11 +55,10 @@ public final class ServiceSpawner {
   public <C> void spawn(
       ServedService<C> served, Function<Instance<C>, Behavior<RunToken>> behaviorFactory) {
     ServiceContext context = served.context();
-    ExecutionModel execution = context.policy().execution();
     DispatcherSelector dispatcher =
-        context.keyed()
-            ? environment.dispatchers().selectKeyed(context.name(), execution, keyExecutor)
-            : environment.dispatchers().select(context.name(), execution);
+        environment
+            .dispatchers()
+            .select(context.name(), context.policy(), context.keyed() ? keyExecutor : null);
     // The name includes a sequence number, because the supervisor of a withdrawn service with the
     // same name may not have terminated yet.
     String name =

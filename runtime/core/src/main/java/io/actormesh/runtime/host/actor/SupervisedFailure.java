@@ -1,9 +1,9 @@
 package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.reply.ReplyRef;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.runtime.host.reply.ReplyRef;
 import java.time.Duration;
 import java.util.Set;
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.dispatch;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.HostException;
 import io.actormesh.runtime.policy.ExecutionModel;
+import io.actormesh.runtime.policy.ServicePolicy;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -14,11 +15,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.Dispatchers;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns each service either to a thread pool that is sized to the number of CPU cores, or to the
- * links' event loops. The event loops are monitored for blocking handlers. There is one instance of
- * this class per actor system. This class is thread-safe.
+ * Assigns each service to a shared thread pool that is sized to the number of CPU cores, to its own
+ * {@link BlockingPool}, or to the links' event loops. The event loops are monitored for blocking
+ * handlers. There is one instance of this class per actor system. This class is thread-safe.
  */
 public final class HostDispatchers implements AutoCloseable {
 
@@ -27,6 +29,9 @@ public final class HostDispatchers implements AutoCloseable {
 
   /** The configuration path that all event loop dispatchers share. */
   static final String LOOP = "actormesh.dispatchers.service-event-loop";
+
+  /** The configuration path that the dispatchers of all blocking pools share. */
+  private static final String BLOCKING = "actormesh.dispatchers.service-blocking";
 
   private static final Placement ON_POOL = new Placement(ExecutionModel.DISPATCHER, false);
 
@@ -45,6 +50,8 @@ public final class HostDispatchers implements AutoCloseable {
   private final MonitoredLoops monitoredLoops;
   private final Executor pool;
   private final Map<String, LoopExecutor> loopExecutors = new ConcurrentHashMap<>();
+  private final Map<String, BlockingPool> blockingPools = new ConcurrentHashMap<>();
+  private final ThreadOccupancy occupancy = new ThreadOccupancy();
   private final int instanceNumber = INSTANCE_COUNTER.incrementAndGet();
 
   /**
@@ -69,15 +76,21 @@ public final class HostDispatchers implements AutoCloseable {
     this.monitoredLoops = new MonitoredLoops(loops, ticker, blockingThreshold);
   }
 
-  /** Returns the dispatcher for the instances of a service. */
-  public DispatcherSelector select(String service, ExecutionModel model) {
-    return switch (model) {
-      case DISPATCHER -> {
-        loopExecutors.remove(service);
-        yield DispatcherSelector.fromConfig(POOL);
-      }
-      case EVENT_LOOP -> DispatcherSelector.fromConfig(loopDispatcher(service));
-    };
+  /**
+   * Returns the dispatcher for the actors of a service. Call {@link #release} when they have
+   * stopped.
+   *
+   * @param keyExecutor the executor that runs entities on the shared pool, or null if the service
+   *     is not keyed
+   */
+  public DispatcherSelector select(
+      String service, ServicePolicy policy, @Nullable KeyExecutor keyExecutor) {
+    return DispatcherSelector.fromConfig(
+        switch (policy.execution()) {
+          case DISPATCHER -> keyExecutor == null ? POOL : register(POOL, service, keyExecutor);
+          case EVENT_LOOP -> loopDispatcher(service);
+          case BLOCKING -> blockingDispatcher(service, policy.blockingThreads());
+        });
   }
 
   /** Returns the thread pool that services share. */
@@ -85,21 +98,11 @@ public final class HostDispatchers implements AutoCloseable {
     return pool;
   }
 
-  /**
-   * Returns the dispatcher for a keyed service. Like {@link #select}, except that entities on the
-   * pool run through the given executor.
-   */
-  public DispatcherSelector selectKeyed(
-      String service, ExecutionModel model, KeyExecutor executor) {
-    DispatcherSelector defaultSelector = select(service, model);
-    if (model != ExecutionModel.DISPATCHER) {
-      return defaultSelector;
-    }
-    return DispatcherSelector.fromConfig(register(POOL, service, executor));
-  }
-
   /** Returns the threads on which a service currently runs. */
   public Placement placement(String service) {
+    if (blockingPools.containsKey(service)) {
+      return new Placement(ExecutionModel.BLOCKING, false);
+    }
     LoopExecutor executor = loopExecutors.get(service);
     if (executor == null) {
       return ON_POOL;
@@ -107,6 +110,43 @@ public final class HostDispatchers implements AutoCloseable {
     return executor.moved()
         ? new Placement(ExecutionModel.DISPATCHER, true)
         : new Placement(ExecutionModel.EVENT_LOOP, false);
+  }
+
+  /** Returns the pool of a service, or null if the service does not have its own pool. */
+  public @Nullable BlockingPool blockingPool(String service) {
+    return blockingPools.get(service);
+  }
+
+  /** Returns the pools of the hosted services with {@code execution = blocking}. */
+  public List<BlockingPool> blockingPools() {
+    return List.copyOf(blockingPools.values());
+  }
+
+  public ThreadOccupancy occupancy() {
+    return occupancy;
+  }
+
+  /** Returns the number of threads of the shared pool that each service currently occupies. */
+  public Map<String, Integer> sharedPoolOccupants() {
+    Map<String, Integer> threads = occupancy.sample();
+    threads.keySet().removeIf(name -> placement(name).execution() != ExecutionModel.DISPATCHER);
+    return threads;
+  }
+
+  private String blockingDispatcher(String service, int threads) {
+    BlockingPool executor =
+        new BlockingPool(service, threads, dispatchers.prerequisites().threadFactory());
+    blockingPools.put(service, executor);
+    return register(BLOCKING, service, executor);
+  }
+
+  /** Releases the threads of a service whose actors have stopped. */
+  public void release(String service) {
+    loopExecutors.remove(service);
+    BlockingPool executor = blockingPools.remove(service);
+    if (executor != null) {
+      executor.releaseThreads();
+    }
   }
 
   private String loopDispatcher(String service) {
@@ -129,9 +169,13 @@ public final class HostDispatchers implements AutoCloseable {
     return id;
   }
 
-  /** Stops monitoring the event loops. The loops keep running, because the links own them. */
+  /**
+   * Releases the blocking pools and stops monitoring the event loops. The loops keep running,
+   * because the links own them.
+   */
   @Override
   public void close() {
+    blockingPools.keySet().forEach(this::release);
     monitoredLoops.close();
   }
 }

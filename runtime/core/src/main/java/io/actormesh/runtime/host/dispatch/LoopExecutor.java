@@ -81,7 +81,7 @@ final class LoopExecutor extends BorrowedExecutor {
           "A handler of service {} has blocked event loop {} for {} ms, {}. This delays all links"
               + " and actors on that loop. The running handler cannot be moved, but the service"
               + " will run on the thread pool {} from now on. Set execution = dispatcher in its"
-              + " policy.",
+              + " policy, or execution = blocking if its handlers wait for I/O.",
           service,
           loop,
           TimeUnit.NANOSECONDS.toMillis(blockedNanos),

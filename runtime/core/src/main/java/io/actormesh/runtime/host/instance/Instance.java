@@ -5,6 +5,8 @@ import io.actormesh.runtime.host.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.dispatch.BlockingPool;
+import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
@@ -21,6 +23,8 @@ import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
 import io.actormesh.throttle.queue.AdmissionQueue;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +53,8 @@ public final class Instance<C> {
   private final InstanceAdmission<C> admission;
   private final InstanceScheduler<C> scheduler;
   private final InstanceLifecycle<C> lifecycle;
+  private final ThreadOccupancy occupancy;
+  private final int serviceId;
 
   /** The number of entities in memory. */
   private volatile int actors;
@@ -67,6 +73,13 @@ public final class Instance<C> {
     scheduler =
         new InstanceScheduler<>(service, observer, queue, openCalls, load, tokens, admission);
     lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens);
+    occupancy = service.host().dispatchers().occupancy();
+    serviceId = occupancy.idOf(service.name());
+  }
+
+  /** Records that the current thread runs an actor of this instance until it leaves the slot. */
+  public ThreadOccupancy.Slot occupyThread() {
+    return occupancy.enter(serviceId);
   }
 
   public InstanceScheduler<C> scheduler() {
@@ -303,7 +316,9 @@ public final class Instance<C> {
 
   private List<HardLimitUsage> hardLimits() {
     ServicePolicy.Throttle throttle = service.policy().throttle();
-    return List.of(
+    List<HardLimitUsage> limits = new ArrayList<>();
+    Collections.addAll(
+        limits,
         new HardLimitUsage(
             load.permits().name(), load.permits().limit(), load.permits().inFlight()),
         new HardLimitUsage(RefusalMessages.QUEUE, throttle.queue(), load.queue().calls()),
@@ -311,6 +326,12 @@ public final class Instance<C> {
             RefusalMessages.QUEUE_BYTES, throttle.queueBytes(), load.queue().bytes()),
         new HardLimitUsage(
             RefusalMessages.STREAMS, throttle.instanceStreams(), streams.openCount()));
+    // All instances share the pool. Only the first reports it, so that sums count it once.
+    BlockingPool pool = id == 0 ? service.host().dispatchers().blockingPool(service.name()) : null;
+    if (pool != null) {
+      limits.add(new HardLimitUsage(BlockingPool.THREADS, pool.threads(), pool.busyThreads()));
+    }
+    return limits;
   }
 
   private Map<Priority, Integer> limits() {

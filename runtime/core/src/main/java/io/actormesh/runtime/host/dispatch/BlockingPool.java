@@ -1,0 +1,91 @@
+package io.actormesh.runtime.host.dispatch;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The thread pool of one service with {@code execution = blocking}. Threads start on demand and end
+ * after a minute without work. An actor occupies at most one entry in the task queue, because calls
+ * wait in the host's bounded queue. This class is thread-safe.
+ */
+public final class BlockingPool extends BorrowedExecutor {
+
+  /** The name of the pool's size in the configuration and in metrics. */
+  public static final String THREADS = "blocking-threads";
+
+  private final String service;
+  private final ThreadPoolExecutor executor;
+  private final Executor probeExecutor = this::probe;
+
+  /**
+   * Creates a pool without starting a thread.
+   *
+   * @param factory Pekko's thread factory, which sets the class loader and the handler for fatal
+   *     errors
+   */
+  BlockingPool(String service, int threads, ThreadFactory factory) {
+    this.service = service;
+    AtomicInteger sequence = new AtomicInteger();
+    this.executor =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedTransferQueue<>(),
+            task -> {
+              Thread thread = factory.newThread(task);
+              thread.setName("actormesh-blocking-" + service + "-" + sequence.incrementAndGet());
+              thread.setDaemon(true);
+              return thread;
+            });
+    executor.allowCoreThreadTimeOut(true);
+  }
+
+  public String service() {
+    return service;
+  }
+
+  /** Returns the maximum number of threads. */
+  public int threads() {
+    return executor.getMaximumPoolSize();
+  }
+
+  /** Returns the number of threads that are running a task. */
+  public int busyThreads() {
+    return executor.getActiveCount();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    executor.execute(task);
+  }
+
+  /**
+   * Returns an executor for starvation probes. It runs a probe on the calling thread unless all
+   * threads are busy, so that monitoring neither starts threads nor keeps them alive.
+   */
+  public Executor probeExecutor() {
+    return probeExecutor;
+  }
+
+  private void probe(Runnable task) {
+    if (busyThreads() < threads()) {
+      task.run();
+    } else {
+      execute(task);
+    }
+  }
+
+  /**
+   * Ends each thread as soon as it is idle. Tasks are not rejected, because Pekko and the service's
+   * remaining futures may still submit some after its actors have stopped.
+   */
+  void releaseThreads() {
+    executor.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+  }
+}
