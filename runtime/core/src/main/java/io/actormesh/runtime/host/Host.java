@@ -282,6 +282,8 @@ public final class Host implements InboundHandler, AutoCloseable {
           served.context().name(),
           lostCalls);
     }
+    // Release the threads first, because the name can be hosted again as soon as it is removed.
+    environment.dispatchers().release(served.context().name());
     services.remove(served.context().name(), served);
     invalidateRoutes();
   }

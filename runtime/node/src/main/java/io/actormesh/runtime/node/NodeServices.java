@@ -58,6 +58,7 @@ final class NodeServices {
                 node.ticker(),
                 MonitoredPools.of(
                     node.actors(),
+                    node.dispatchers(),
                     node.loops().all(),
                     List.of(node.callbacks().executor(), clients.completions()))),
             NodeServices::stopVitals);
