@@ -7,7 +7,6 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is thread-safe. One instance serves all contracts of a node.
  */
 public final class JsonMessages {
-  private static final byte[] NULL = {'n', 'u', 'l', 'l'};
-
   private final Map<Operation<?>, JsonCodecs> codecsByOperation = new ConcurrentHashMap<>();
+  private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
   private record JsonCodecs(
       JacksonRecord message,
+      JsonBody body,
       JsonParameters parameters,
       @Nullable JacksonValue reply,
       @Nullable JacksonValue replyElement,
@@ -95,25 +94,33 @@ public final class JsonMessages {
       Map<String, List<String>> parameters,
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
+    return read(operation, JsonBinding.DEFAULT, json, parameters, replyTo, argument);
+  }
+
+  /**
+   * Reads a message whose components may be bound to the whole body, to headers and to cookies.
+   *
+   * @param parameters the values of the path and query parameters, headers and cookies, keyed by
+   *     component name
+   * @throws JsonProblem if the body and parameters do not form a valid message
+   */
+  public <C> C read(
+      Operation<C> operation,
+      JsonBinding binding,
+      byte[] json,
+      Map<String, List<String>> parameters,
+      @Nullable ActorRef<?> replyTo,
+      @Nullable Source<?, NotUsed> argument) {
     JsonCodecs codecs = codecsFor(operation);
     try {
       @Nullable Object[] fields = codecs.message().newFieldArray();
-      if (!isEmptyBody(json)) {
-        readBody(codecs.message(), json, fields);
-      }
-      codecs.parameters().readInto(fields, parameters);
+      codecs.body().readInto(fields, json, binding);
+      codecs.parameters().readInto(fields, parameters, binding);
+      codecs.body().checkPresent(fields, binding);
       return create(operation, codecs.message().applyDefaults(fields), replyTo, argument);
     } catch (IOException | RuntimeException thrown) {
       throw toJsonProblem(thrown);
     }
-  }
-
-  /**
-   * Returns whether the body is empty or a JSON {@code null}, which generated clients send for an
-   * omitted body.
-   */
-  private static boolean isEmptyBody(byte[] json) {
-    return json.length == 0 || Arrays.equals(json, NULL);
   }
 
   /**
@@ -129,6 +136,19 @@ public final class JsonMessages {
           .toCodecException();
     }
     return write(type, reply);
+  }
+
+  /**
+   * Writes a part of a reply, such as one component, or a union member without its name.
+   *
+   * @throws CodecException if the value cannot be encoded; the message names the field
+   */
+  public byte[] writeValue(Shape shape, Object value) {
+    JacksonValue type = codecsByShape.get(shape);
+    if (type == null) {
+      type = codecsByShape.computeIfAbsent(shape, new JacksonValues(JacksonFormat.JSON)::of);
+    }
+    return write(type, value);
   }
 
   /**
@@ -204,21 +224,11 @@ public final class JsonMessages {
     CompositeShape message = operation.message();
     return new JsonCodecs(
         values.record(message),
+        new JsonBody(message, values),
         new JsonParameters(message),
         operation.reply().map(values::of).orElse(null),
         operation.replyElement().map(values::of).orElse(null),
         operation.argumentElement().map(values::of).orElse(null));
-  }
-
-  private static void readBody(JacksonRecord message, byte[] json, @Nullable Object[] fields)
-      throws IOException {
-    try (JsonParser in = StrictJson.parser(json)) {
-      in.nextToken();
-      message.readFields(in, fields);
-      if (in.nextToken() != null) {
-        throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
-      }
-    }
   }
 
   private static <C> C create(

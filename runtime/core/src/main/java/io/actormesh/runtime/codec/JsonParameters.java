@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sets message fields from path and query parameters. */
+/** Sets message fields from path and query parameters, headers and cookies. */
 final class JsonParameters {
   private final List<Component> components;
   private final List<Optional<MapKeyText>> parsers;
@@ -22,7 +22,11 @@ final class JsonParameters {
     this.parsers = components.stream().map(component -> parserFor(component.shape())).toList();
   }
 
-  void readInto(@Nullable Object[] fields, Map<String, List<String>> parameters) {
+  void readInto(
+      @Nullable Object[] fields, Map<String, List<String>> parameters, JsonBinding binding) {
+    if (!binding.headers().isEmpty()) {
+      checkHeaders(fields, parameters, binding);
+    }
     parameters.forEach(
         (name, values) -> {
           try {
@@ -37,11 +41,60 @@ final class JsonParameters {
                         () ->
                             FieldProblem.unreadable(
                                 "cannot be passed as a parameter; send it in the request body"));
-            fields[position] = value(components.get(position).shape(), parser, values);
+            Shape shape = components.get(position).shape();
+            String header = binding.headers().get(name);
+            fields[position] =
+                header == null
+                    ? value(shape, parser, values)
+                    : headerValue(shape, parser, values, header);
           } catch (FieldProblem problem) {
             throw problem.inField(FieldProblem.sanitize(name));
           }
         });
+  }
+
+  /** Fails if a required header or cookie is missing, or if the body has supplied its component. */
+  private void checkHeaders(
+      @Nullable Object[] fields, Map<String, List<String>> parameters, JsonBinding binding) {
+    for (int i = 0; i < fields.length; i++) {
+      String name = components.get(i).name();
+      String header = binding.headers().get(name);
+      if (header != null && fields[i] != JacksonRecord.UNREAD) {
+        throw FieldProblem.unreadable("not allowed in the body; send it in the " + header)
+            .inField(name);
+      }
+      if (header != null && components.get(i).required() && !parameters.containsKey(name)) {
+        throw FieldProblem.unreadable("the " + header + " is missing").inField(name);
+      }
+    }
+  }
+
+  /**
+   * Parses the values of a header or cookie. The parser's error message is replaced, because it can
+   * quote a credential, and error messages are written to the access log.
+   */
+  private static Object headerValue(
+      Shape shape, MapKeyText parser, List<String> values, String header) {
+    try {
+      return value(shape, parser, values);
+    } catch (FieldProblem problem) {
+      throw FieldProblem.unreadable(
+          "the " + header + " is invalid (expected: " + expected(shape, "a single value") + ")");
+    }
+  }
+
+  private static String expected(Shape shape, String count) {
+    if (shape instanceof Shape.Maybe maybe) {
+      return expected(maybe.value(), count);
+    }
+    if (shape instanceof Shape.Items items) {
+      return expected(items.element(), items.rawType() == Set.class ? "distinct values" : "values");
+    }
+    return count
+        + ", "
+        + (shape instanceof Shape.Constants constants
+            ? Expected.constant(constants)
+            : Expected.text((Shape.Scalar) shape));
   }
 
   private int position(String name) {

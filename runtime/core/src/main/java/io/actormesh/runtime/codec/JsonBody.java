@@ -1,0 +1,64 @@
+package io.actormesh.runtime.codec;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.CompositeShape.Component;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sets message fields from the JSON body of a request. */
+final class JsonBody {
+  private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+
+  private final JacksonRecord message;
+  private final List<Component> components;
+  private final List<String> names;
+  private final List<JacksonValue> values;
+
+  JsonBody(CompositeShape shape, JacksonValues codecs) {
+    this.message = codecs.record(shape);
+    this.components = shape.components();
+    this.names = components.stream().map(Component::name).toList();
+    this.values = components.stream().map(component -> codecs.of(component.shape())).toList();
+  }
+
+  /** Reads the body into the fields. The path of an error is relative to the body. */
+  void readInto(@Nullable Object[] fields, byte[] json, JsonBinding binding) throws IOException {
+    if (isEmpty(json)) {
+      return;
+    }
+    try (JsonParser in = StrictJson.parser(json)) {
+      in.nextToken();
+      if (binding.body().isEmpty()) {
+        message.readFields(in, fields);
+      } else if (in.currentToken() != JsonToken.VALUE_NULL) {
+        int position = names.indexOf(binding.body().get());
+        fields[position] = values.get(position).read(in);
+      }
+      if (in.nextToken() != null) {
+        throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
+      }
+    }
+  }
+
+  /** Fails if the body is bound to a required component that has no value. */
+  void checkPresent(@Nullable Object[] fields, JsonBinding binding) {
+    if (binding.body().isPresent()) {
+      int position = names.indexOf(binding.body().get());
+      if (fields[position] == JacksonRecord.UNREAD && components.get(position).required()) {
+        throw FieldProblem.unreadable("the request body is missing");
+      }
+    }
+  }
+
+  /**
+   * Returns whether the body is empty or a JSON {@code null}, which generated clients send for an
+   * omitted body.
+   */
+  private static boolean isEmpty(byte[] json) {
+    return json.length == 0 || Arrays.equals(json, NULL);
+  }
+}
