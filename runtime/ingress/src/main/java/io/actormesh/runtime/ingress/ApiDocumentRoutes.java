@@ -125,7 +125,7 @@ final class ApiDocumentRoutes {
     return schemes;
   }
 
-  private static ApiRoute toApiRoute(Route<?> route, @Nullable RouteStream stream) {
+  static ApiRoute toApiRoute(Route<?> route, @Nullable RouteStream stream) {
     return new ApiRoute(
         route.method().name(),
         route.template().text(),
@@ -135,7 +135,9 @@ final class ApiDocumentRoutes {
         route.parameters(),
         List.copyOf(route.query()),
         route.method().takesBody(),
-        stream == null ? Optional.empty() : stream.lastEventId());
+        stream == null ? Optional.empty() : stream.lastEventId(),
+        route.request(),
+        route.response());
   }
 
   private static List<HttpHeader> docsHeaders() {

@@ -2,6 +2,8 @@ package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.ingress.route.RequestMapping;
+import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
 import io.actormesh.runtime.ingress.route.RouteConflicts;
@@ -101,6 +103,13 @@ public final class ExposedService<C> {
     // If the operation takes a stream, the request body is that stream, and the other message
     // components come from the query.
     List<String> query = RouteBinding.query(RouteMethod.POST, template, operation);
-    return new Route<>(RouteMethod.POST, template, contract, operation, query);
+    return new Route<>(
+        RouteMethod.POST,
+        template,
+        contract,
+        operation,
+        query,
+        RequestMapping.DEFAULT,
+        ResponseMapping.DEFAULT);
   }
 }

@@ -25,8 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -58,11 +56,10 @@ public final class RequestCompletion {
   private final Limiter limiter;
   private final Ticker ticker;
   private final CallGateway gateway;
-  private final RequestMessages messages;
+  private final ReplyResponses replies;
   private final IngressObserver observer;
   private final RouteObserver unroutedObserver;
   private final RouteObserver rejectedObserver;
-  private final int maxResponse;
   private final boolean compression;
   private final RetrySafety retrySafety;
   private final Duration eventSourceRetry;
@@ -70,11 +67,10 @@ public final class RequestCompletion {
 
   RequestCompletion(
       Limiter limiter, IngressWiring wiring, RequestMessages messages, IngressSettings settings) {
-    this.maxResponse = settings.security().limits().response();
     this.compression = settings.http().compression();
     this.retrySafety = new RetrySafety(settings.http().unknownOutcome(), wiring.gateway());
     this.eventSourceRetry = settings.stream().retry();
-    this.messages = messages;
+    this.replies = new ReplyResponses(messages, settings.security().limits().response());
     this.limiter = limiter;
     this.ticker = wiring.ticker();
     this.sharedClientWarning = new SharedClientWarning(ticker.nowNanos());
@@ -168,26 +164,7 @@ public final class RequestCompletion {
       return exchange.responseFactory.apply(reply);
     }
     Route<?> route = exchange.route;
-    if (route == null || route.operation().oneWay()) {
-      return Responses.accepted();
-    }
-    if (reply instanceof Done || reply instanceof NotUsed) {
-      return Responses.noContent();
-    }
-    byte[] json = messages.write(route, reply);
-    if (json.length > maxResponse) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(
-                  FailureCode.REPLY_TOO_LARGE,
-                  "The JSON reply of "
-                      + json.length
-                      + " bytes exceeds the limit of "
-                      + maxResponse
-                      + " bytes.")
-              .withLimit("ingress.max-response", maxResponse));
-    }
-    exchange.recordBytes(json.length);
-    return Responses.json(json);
+    return route == null ? Responses.accepted() : replies.response(exchange, route, reply);
   }
 
   /**
@@ -228,6 +205,9 @@ public final class RequestCompletion {
     }
     ProblemDetails problem = toProblem(exchange, cause);
     if (exchange.route != null) {
+      if (problem.code() == FailureCode.REJECTED) {
+        problem = problem.status(exchange.route.response().errorStatus());
+      }
       problem = retrySafety.apply(problem.target(exchange.route), exchange.route);
     }
     if (exchange.record != null) {

@@ -54,6 +54,9 @@ public final class RequestExchange {
   /** The matched route, or null if no route has been matched. */
   @Nullable Route<?> route;
 
+  /** The request's message if a response header is computed from it; otherwise null. */
+  @Nullable Object message;
+
   /** The observer that records the request's metrics, or null until the route is known. */
   public @Nullable RouteObserver routeObserver;
 

@@ -3,11 +3,13 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.JsonMessages;
 import io.actormesh.runtime.codec.JsonProblem;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.PathText;
 import io.actormesh.runtime.ingress.route.QueryForms;
+import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,8 +42,8 @@ public final class RequestMessages {
   }
 
   /**
-   * Returns the values of the path and query parameters, keyed by the name of the message
-   * component.
+   * Returns the values of the path and query parameters and of the bound headers and cookies, keyed
+   * by the name of the message component.
    *
    * @throws InvalidRequestException if the query contains a parameter that the route does not
    *     accept
@@ -58,19 +60,21 @@ public final class RequestMessages {
   public Map<String, List<String>> parameters(
       Route<?> route, Set<String> query, List<String> values, HttpRequest request) {
     Optional<String> rawQuery = request.getUri().rawQueryString();
-    if (values.isEmpty() && rawQuery.isEmpty()) {
+    RequestMapping mapping = route.request();
+    if (values.isEmpty() && rawQuery.isEmpty() && mapping.headers().isEmpty()) {
       return Map.of();
     }
     Map<String, List<String>> parameters =
         QueryForms.read(PathText.query(rawQuery.orElse("")), query, ignoredParameters);
     for (String name : parameters.keySet()) {
-      if (!query.contains(name)) {
+      if (!query.contains(name) || mapping.bindsToHeader(name)) {
         throw invalid(unknownParameterMessage(route, query, name));
       }
     }
     for (int i = 0; i < values.size(); i++) {
       parameters.put(route.parameters().get(i), List.of(values.get(i)));
     }
+    mapping.readHeaders(request, route.operation().message(), parameters);
     return parameters;
   }
 
@@ -94,13 +98,15 @@ public final class RequestMessages {
   }
 
   private static String unknownParameterMessage(Route<?> route, Set<String> query, String name) {
+    List<String> accepted =
+        query.stream().filter(other -> !route.request().bindsToHeader(other)).sorted().toList();
     return "Unknown query parameter '"
         + name
         + "'. "
         + route.label()
-        + (query.isEmpty()
+        + (accepted.isEmpty()
             ? " accepts no query parameters."
-            : " accepts " + String.join(", ", query.stream().sorted().toList()) + ".");
+            : " accepts " + String.join(", ", accepted) + ".");
   }
 
   /**
@@ -124,7 +130,13 @@ public final class RequestMessages {
       @Nullable Source<?, NotUsed> argument) {
     checkBody(route, body.length);
     try {
-      return json.read(route.operation(), withoutByteOrderMark(body), parameters, null, argument);
+      return json.read(
+          route.operation(),
+          route.request().json(),
+          withoutByteOrderMark(body),
+          parameters,
+          null,
+          argument);
     } catch (JsonProblem e) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(e.getMessage()) + ".")
@@ -141,8 +153,20 @@ public final class RequestMessages {
     try {
       return json.writeReply(route.operation(), reply);
     } catch (CodecException e) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(e.getMessage())));
+      throw notSerializable(e);
+    }
+  }
+
+  /**
+   * Encodes a reply, or a part of it, as JSON.
+   *
+   * @throws InvalidRequestException if the value cannot be serialized
+   */
+  byte[] writeValue(Shape shape, Object value) {
+    try {
+      return json.writeValue(shape, value);
+    } catch (CodecException e) {
+      throw notSerializable(e);
     }
   }
 
@@ -172,8 +196,7 @@ public final class RequestMessages {
     try {
       return json.writeElement(route.operation(), element);
     } catch (CodecException e) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(e.getMessage())));
+      throw notSerializable(e);
     }
   }
 
@@ -188,6 +211,11 @@ public final class RequestMessages {
             && json[1] == (byte) 0xBB
             && json[2] == (byte) 0xBF;
     return hasBom ? Arrays.copyOfRange(json, 3, json.length) : json;
+  }
+
+  private static InvalidRequestException notSerializable(CodecException e) {
+    return new InvalidRequestException(
+        ProblemDetails.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(e.getMessage())));
   }
 
   private static InvalidRequestException invalid(String detail) {

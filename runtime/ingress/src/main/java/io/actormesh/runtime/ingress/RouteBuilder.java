@@ -20,7 +20,8 @@ import java.util.function.Consumer;
  * {@code /orders/{id}/lines{?page,size}}. Each path or query parameter is bound to the component of
  * the message record that has the same name. The remaining components are read from the JSON body.
  * GET and DELETE requests have no body, so their remaining components are read from the query,
- * whether or not the template lists them.
+ * whether or not the template lists them. {@link RouteOptions} binds components to headers, cookies
+ * or the whole body, and sets the statuses and headers of responses.
  *
  * <p>Routes are validated when the service is exposed, and all problems are reported in a single
  * {@link RouteException}. Not thread-safe.
@@ -42,7 +43,14 @@ public final class RouteBuilder<C> {
   /** Adds a GET route, which also serves HEAD requests. The operation must have no side effects. */
   @CanIgnoreReturnValue
   public RouteBuilder<C> get(String template, Class<? extends C> message) {
-    return add(RouteMethod.GET, template, message);
+    return get(template, message, route -> {});
+  }
+
+  /** Adds a GET route with {@linkplain RouteOptions options} for its request and responses. */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> get(
+      String template, Class<? extends C> message, Consumer<RouteOptions> configurer) {
+    return add(RouteMethod.GET, template, message, configurer);
   }
 
   /**
@@ -51,25 +59,53 @@ public final class RouteBuilder<C> {
    */
   @CanIgnoreReturnValue
   public RouteBuilder<C> post(String template, Class<? extends C> message) {
-    return add(RouteMethod.POST, template, message);
+    return post(template, message, route -> {});
+  }
+
+  /** Adds a POST route with {@linkplain RouteOptions options} for its request and responses. */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> post(
+      String template, Class<? extends C> message, Consumer<RouteOptions> configurer) {
+    return add(RouteMethod.POST, template, message, configurer);
   }
 
   /** Adds a PUT route, typically for an operation that creates or replaces a resource. */
   @CanIgnoreReturnValue
   public RouteBuilder<C> put(String template, Class<? extends C> message) {
-    return add(RouteMethod.PUT, template, message);
+    return put(template, message, route -> {});
+  }
+
+  /** Adds a PUT route with {@linkplain RouteOptions options} for its request and responses. */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> put(
+      String template, Class<? extends C> message, Consumer<RouteOptions> configurer) {
+    return add(RouteMethod.PUT, template, message, configurer);
   }
 
   /** Adds a PATCH route, typically for an operation that partially updates a resource. */
   @CanIgnoreReturnValue
   public RouteBuilder<C> patch(String template, Class<? extends C> message) {
-    return add(RouteMethod.PATCH, template, message);
+    return patch(template, message, route -> {});
+  }
+
+  /** Adds a PATCH route with {@linkplain RouteOptions options} for its request and responses. */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> patch(
+      String template, Class<? extends C> message, Consumer<RouteOptions> configurer) {
+    return add(RouteMethod.PATCH, template, message, configurer);
   }
 
   /** Adds a DELETE route, typically for an operation that deletes a resource. */
   @CanIgnoreReturnValue
   public RouteBuilder<C> delete(String template, Class<? extends C> message) {
-    return add(RouteMethod.DELETE, template, message);
+    return delete(template, message, route -> {});
+  }
+
+  /** Adds a DELETE route with {@linkplain RouteOptions options} for its request and responses. */
+  @CanIgnoreReturnValue
+  public RouteBuilder<C> delete(
+      String template, Class<? extends C> message, Consumer<RouteOptions> configurer) {
+    return add(RouteMethod.DELETE, template, message, configurer);
   }
 
   /**
@@ -104,9 +140,17 @@ public final class RouteBuilder<C> {
   }
 
   @CanIgnoreReturnValue
-  private RouteBuilder<C> add(RouteMethod method, String template, Class<? extends C> message) {
+  private RouteBuilder<C> add(
+      RouteMethod method,
+      String template,
+      Class<? extends C> message,
+      Consumer<RouteOptions> configurer) {
     findings.setCurrentRoute(method + " " + template);
-    new RouteBinding<>(contract, findings).bind(method, template, message).ifPresent(routes::add);
+    RouteOptions options = new RouteOptions(findings);
+    configurer.accept(options);
+    new RouteBinding<>(contract, findings)
+        .bind(method, template, message, options.declaration())
+        .ifPresent(routes::add);
     return this;
   }
 }

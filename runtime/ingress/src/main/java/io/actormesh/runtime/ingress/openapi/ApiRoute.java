@@ -1,6 +1,8 @@
 package io.actormesh.runtime.ingress.openapi;
 
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.ingress.route.RequestMapping;
+import io.actormesh.runtime.ingress.route.ResponseMapping;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +20,8 @@ import java.util.Optional;
  * @param takesBody whether the remaining components are read from the request body
  * @param lastEventId the component that receives the {@code Last-Event-ID} header, which overrides
  *     any value in the path, query or body; empty if there is no such component
+ * @param request the components that are bound to the whole body, to headers and to cookies
+ * @param response the declared statuses and response headers
  */
 public record ApiRoute(
     String method,
@@ -28,16 +32,50 @@ public record ApiRoute(
     List<String> pathParameters,
     List<String> queryParameters,
     boolean takesBody,
-    Optional<String> lastEventId) {
+    Optional<String> lastEventId,
+    RequestMapping request,
+    ResponseMapping response) {
   /** Creates an instance with defensive copies of the lists. */
   public ApiRoute {
     pathParameters = List.copyOf(pathParameters);
     queryParameters = queryParameters.stream().sorted().toList();
   }
 
-  /** Returns whether the component is bound to a path or query parameter. */
+  /** Creates a route that has no options. */
+  public ApiRoute(
+      String method,
+      String path,
+      String service,
+      Class<?> protocol,
+      Operation<?> operation,
+      List<String> pathParameters,
+      List<String> queryParameters,
+      boolean takesBody,
+      Optional<String> lastEventId) {
+    this(
+        method,
+        path,
+        service,
+        protocol,
+        operation,
+        pathParameters,
+        queryParameters,
+        takesBody,
+        lastEventId,
+        RequestMapping.DEFAULT,
+        ResponseMapping.DEFAULT);
+  }
+
+  /** Returns whether the component is bound to a path or query parameter, a header or a cookie. */
   boolean binds(String component) {
-    return pathParameters.contains(component) || queryParameters.contains(component);
+    return pathParameters.contains(component)
+        || queryParameters.contains(component)
+        || request.bindsToHeader(component);
+  }
+
+  /** Returns whether a component is bound to the request header, ignoring the case of its name. */
+  boolean bindsHeader(String name) {
+    return request.headers().stream().anyMatch(h -> !h.cookie() && h.name().equalsIgnoreCase(name));
   }
 
   /** Returns whether the operation takes a stream, replies with a stream, or both. */

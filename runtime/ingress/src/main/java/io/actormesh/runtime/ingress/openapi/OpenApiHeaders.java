@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 
 /** Describes the common request and response headers. */
 final class OpenApiHeaders {
@@ -58,11 +59,15 @@ final class OpenApiHeaders {
     return all;
   }
 
-  /** Adds a reference to each shared request header to an operation's parameters. */
-  static void addParameters(ArrayNode parameters, ApiInfo info) {
-    parameters(info)
-        .fieldNames()
-        .forEachRemaining(name -> parameters.add(JsonTrees.ref("parameters", name)));
+  /**
+   * Adds a reference to each shared request header to an operation's parameters. A header that the
+   * route binds is already listed, and OpenAPI does not allow duplicate parameters.
+   */
+  static void addParameters(ArrayNode parameters, ApiInfo info, ApiRoute route) {
+    parameters(info).properties().stream()
+        .map(Map.Entry::getKey)
+        .filter(name -> !route.bindsHeader(name))
+        .forEach(name -> parameters.add(JsonTrees.ref("parameters", name)));
   }
 
   /** Returns the shared definitions of the response headers, for {@code components/headers}. */

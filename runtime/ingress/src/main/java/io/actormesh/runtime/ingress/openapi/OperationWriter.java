@@ -7,6 +7,7 @@ import io.actormesh.runtime.codec.JsonSamples;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.ingress.route.HeaderParameter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -18,17 +19,12 @@ import java.util.regex.Pattern;
 final class OperationWriter {
   private static final Pattern AFTER_DASH = Pattern.compile("-(.)");
 
-  private static final String JSON = "application/json";
-
-  /** The supported media types for streams, starting with the preferred type. */
-  private static final List<String> STREAM_MEDIA_TYPES =
-      List.of("application/x-ndjson", "application/jsonl", "text/event-stream");
-
   private final ApiInfo info;
   private final Schemas schemas;
   private final ProblemResponses problems;
   private final Javadocs docs;
   private final JsonSamples samples = new JsonSamples();
+  private final ReplyWriter replies;
   private final Set<String> ids = new HashSet<>();
 
   OperationWriter(ApiInfo info, Schemas schemas, ProblemResponses problems, Javadocs docs) {
@@ -36,6 +32,7 @@ final class OperationWriter {
     this.schemas = schemas;
     this.problems = problems;
     this.docs = docs;
+    this.replies = new ReplyWriter(schemas, docs, samples);
   }
 
   /**
@@ -57,7 +54,7 @@ final class OperationWriter {
     node.set("parameters", parameters(route, pathNames, example));
     body(route, example).ifPresent(body -> node.set("requestBody", body));
     ObjectNode responses = JsonTrees.object();
-    addSuccessResponse(operation, responses);
+    replies.addTo(responses, route);
     if (route.isStreaming()) {
       addWebSocket(route, node, responses);
     }
@@ -106,8 +103,15 @@ final class OperationWriter {
       ObjectNode parameter = parameter(route, component, example).put("in", "query");
       parameters.add(parameter.put("required", component.required()));
     }
-    route.lastEventId().ifPresent(name -> parameters.add(lastEventId(component(route, name))));
-    OpenApiHeaders.addParameters(parameters, info);
+    for (HeaderParameter header : route.request().headers()) {
+      Component component = component(route, header.component());
+      ObjectNode parameter = parameter(route, component, example).put("name", header.name());
+      parameters.add(parameter.put("in", header.location()).put("required", component.required()));
+    }
+    if (!route.bindsHeader("Last-Event-ID")) {
+      route.lastEventId().ifPresent(name -> parameters.add(lastEventId(component(route, name))));
+    }
+    OpenApiHeaders.addParameters(parameters, info, route);
     return parameters;
   }
 
@@ -149,6 +153,9 @@ final class OperationWriter {
     if (operation.argumentElement().isPresent()) {
       return Optional.of(streamBody(operation.argumentElement().get()));
     }
+    if (route.request().body().isPresent()) {
+      return Optional.of(componentBody(route, component(route, route.request().body().get())));
+    }
     List<Component> fields =
         operation.message().components().stream().filter(c -> !route.binds(c.name())).toList();
     ObjectNode media = JsonTrees.object();
@@ -156,8 +163,15 @@ final class OperationWriter {
     example.ifPresent(
         message -> media.set("example", ((ObjectNode) message.deepCopy()).retain(names(fields))));
     ObjectNode body = JsonTrees.object();
-    body.set("content", JsonTrees.object().set(JSON, media));
+    body.set("content", JsonTrees.object().set(ReplyWriter.JSON, media));
     return Optional.of(body.put("required", fields.stream().anyMatch(Component::required)));
+  }
+
+  private ObjectNode componentBody(ApiRoute route, Component component) {
+    ObjectNode body = JsonTrees.object();
+    Schemas.withDescription(body, docs.of(route.operation().messageType(), component.name()));
+    body.set("content", JsonTrees.object().set(ReplyWriter.JSON, replies.media(component.shape())));
+    return body.put("required", component.required());
   }
 
   private static List<String> names(List<Component> fields) {
@@ -166,29 +180,8 @@ final class OperationWriter {
 
   private ObjectNode streamBody(Shape element) {
     ObjectNode body = JsonTrees.object("description", "A stream with one element per line.");
-    body.set("content", JsonTrees.object().set(STREAM_MEDIA_TYPES.get(0), media(element)));
+    body.set("content", JsonTrees.object().set(ReplyWriter.NDJSON, replies.media(element)));
     return body.put("required", true);
-  }
-
-  private void addSuccessResponse(Operation<?> operation, ObjectNode responses) {
-    if (operation.oneWay()) {
-      responses.set(
-          "202", response("The one-way message was accepted for processing.", JsonTrees.object()));
-    } else if (operation.replyElement().isPresent()) {
-      responses.set("200", response("A stream of elements.", streamContent(operation)));
-    } else {
-      Shape reply = operation.reply().orElseThrow();
-      boolean noContent = reply instanceof Shape.Nothing;
-      ObjectNode content = JsonTrees.object();
-      if (!noContent) {
-        content.set(JSON, media(reply));
-      }
-      String text =
-          noContent
-              ? "The operation succeeded and has no response body."
-              : docs.of(reply.rawType()).orElse("The service's reply.");
-      responses.set(noContent ? "204" : "200", response(text, content));
-    }
   }
 
   /**
@@ -209,40 +202,9 @@ final class OperationWriter {
     if (route.method().equals("GET")) {
       responses.set(
           "101",
-          response(
+          ReplyWriter.response(
               "The connection was upgraded to a WebSocket. Each text message contains one element.",
               JsonTrees.object()));
     }
-  }
-
-  /**
-   * Returns the content types of a streaming response. Each streaming media type is described by
-   * the schema of one element. The JSON array of all elements is listed first, because client
-   * generators support it.
-   */
-  private ObjectNode streamContent(Operation<?> operation) {
-    Shape element = operation.replyElement().orElseThrow();
-    ObjectNode content = JsonTrees.object();
-    ObjectNode array = JsonTrees.object("type", "array");
-    array.set("items", schemas.of(element));
-    content.set(JSON, JsonTrees.object().set("schema", array));
-    STREAM_MEDIA_TYPES.forEach(type -> content.set(type, media(element)));
-    return content;
-  }
-
-  private ObjectNode media(Shape shape) {
-    ObjectNode media = JsonTrees.object();
-    media.set("schema", schemas.of(shape));
-    samples.value(shape).map(JsonTrees::tree).ifPresent(example -> media.set("example", example));
-    return media;
-  }
-
-  private static ObjectNode response(String description, ObjectNode content) {
-    ObjectNode response = JsonTrees.object("description", description);
-    response.set("headers", OpenApiHeaders.responses());
-    if (!content.isEmpty()) {
-      response.set("content", content);
-    }
-    return response;
   }
 }

@@ -43,12 +43,17 @@ final class ProblemResponses {
     this.secured = secured;
   }
 
-  /** Adds the error responses that a route can return to its {@code responses} object. */
+  /**
+   * Adds the error responses that a route can return to its {@code responses} object, which may
+   * already contain a reply with the same status.
+   */
   void addTo(ObjectNode responses, ApiRoute route) {
     TreeMap<Integer, List<FailureCode>> byStatus = new TreeMap<>();
     for (FailureCode code : FailureCode.values()) {
       if (canOccur(code, route)) {
-        byStatus.computeIfAbsent(code.httpStatus(), s -> new ArrayList<>()).add(code);
+        int status =
+            code == FailureCode.REJECTED ? route.response().errorStatus() : code.httpStatus();
+        byStatus.computeIfAbsent(status, s -> new ArrayList<>()).add(code);
       }
     }
     if (!route.operation().idempotent()) {
@@ -59,7 +64,23 @@ final class ProblemResponses {
               .filter(code -> RetryStatuses.isRetried(code.httpStatus()))
               .toList());
     }
-    byStatus.forEach((status, codes) -> responses.set(status.toString(), response(status, codes)));
+    byStatus.forEach(
+        (status, codes) -> {
+          if (responses.get(status.toString()) instanceof ObjectNode reply) {
+            merge(reply, definition(status, codes));
+          } else {
+            responses.set(status.toString(), reference(status, codes));
+          }
+        });
+  }
+
+  /** Adds a problem response to a reply, because OpenAPI allows only one response per status. */
+  private static void merge(ObjectNode reply, ObjectNode problem) {
+    reply.put(
+        "description",
+        reply.path("description").asText() + "\n\n" + problem.path("description").asText());
+    reply.withObjectProperty("content").setAll(problem.withObjectProperty("content"));
+    reply.set("x-codes", problem.get("x-codes"));
   }
 
   /** Returns the shared response definitions that routes refer to. */
@@ -87,10 +108,8 @@ final class ProblemResponses {
    * Returns a reference to the response for the given status and codes. Routes with the same codes
    * share one definition.
    */
-  private ObjectNode response(int status, List<FailureCode> codes) {
-    Set<String> names = new TreeSet<>();
-    codes.forEach(code -> names.add(code.code()));
-    ObjectNode definition = response(status, codes, names);
+  private ObjectNode reference(int status, List<FailureCode> codes) {
+    ObjectNode definition = definition(status, codes);
     for (int number = 1; ; number++) {
       String name = "Problem" + status + (number == 1 ? "" : "-" + number);
       if (definitions.computeIfAbsent(name, n -> definition).equals(definition)) {
@@ -99,7 +118,9 @@ final class ProblemResponses {
     }
   }
 
-  private static ObjectNode response(int status, List<FailureCode> codes, Set<String> names) {
+  private static ObjectNode definition(int status, List<FailureCode> codes) {
+    Set<String> names = new TreeSet<>();
+    codes.forEach(code -> names.add(code.code()));
     StringBuilder text = new StringBuilder();
     codes.forEach(
         code ->

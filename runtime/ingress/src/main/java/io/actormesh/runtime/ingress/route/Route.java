@@ -19,6 +19,8 @@ public final class Route<C> {
   private final Operation<C> operation;
   private final List<String> parameters;
   private final Set<String> query;
+  private final RequestMapping request;
+  private final ResponseMapping response;
   private final String label;
 
   /**
@@ -31,13 +33,17 @@ public final class Route<C> {
       RouteTemplate template,
       ServiceContract<C> contract,
       Operation<C> operation,
-      List<String> query) {
+      List<String> query,
+      RequestMapping request,
+      ResponseMapping response) {
     this.method = method;
     this.template = template;
     this.contract = contract;
     this.operation = operation;
     this.parameters = template.parameters();
     this.query = Set.copyOf(query);
+    this.request = request;
+    this.response = response;
     this.label = method + " " + template.text();
   }
 
@@ -64,6 +70,14 @@ public final class Route<C> {
 
   public Set<String> query() {
     return query;
+  }
+
+  public RequestMapping request() {
+    return request;
+  }
+
+  public ResponseMapping response() {
+    return response;
   }
 
   /** Returns whether the operation takes a stream, replies with a stream, or both. */

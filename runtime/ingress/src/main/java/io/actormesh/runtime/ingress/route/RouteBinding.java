@@ -24,15 +24,27 @@ public final class RouteBinding<C> {
   }
 
   /** Returns the route, or adds findings and returns empty if the route is invalid. */
-  public Optional<Route<C>> bind(RouteMethod method, String text, Class<? extends C> message) {
+  public Optional<Route<C>> bind(
+      RouteMethod method, String text, Class<? extends C> message, RouteDeclaration declared) {
     int initialCount = findings.count();
     RouteTemplate template = RouteTemplate.parse(text, findings);
-    Optional<Operation<C>> operation = findOperation(message);
-    List<String> query = operation.map(o -> query(method, template, o)).orElse(List.of());
-    operation.ifPresent(o -> check(method, template, o, query));
-    return findings.count() == initialCount
-        ? operation.map(o -> new Route<>(method, template, contract, o, query))
-        : Optional.empty();
+    Optional<Route<C>> route =
+        findOperation(message).map(operation -> bind(method, template, operation, declared));
+    return findings.count() == initialCount ? route : Optional.empty();
+  }
+
+  private Route<C> bind(
+      RouteMethod method,
+      RouteTemplate template,
+      Operation<C> operation,
+      RouteDeclaration declared) {
+    RequestMapping request = declared.request();
+    List<String> query = query(method, template, operation, request);
+    check(method, template, operation, query);
+    new RequestMappingCheck(operation, findings).check(method, template, request);
+    ResponseMapping response =
+        new ResponseMappingBuilder(method, operation, declared, findings).build();
+    return new Route<>(method, template, contract, operation, query, request, response);
   }
 
   Optional<Operation<C>> findOperation(Class<? extends C> message) {
@@ -64,14 +76,20 @@ public final class RouteBinding<C> {
    */
   public static <C> List<String> query(
       RouteMethod method, RouteTemplate template, Operation<C> operation) {
-    if (method.takesBody() && !operation.streamsArgument()) {
+    return query(method, template, operation, RequestMapping.DEFAULT);
+  }
+
+  private static List<String> query(
+      RouteMethod method, RouteTemplate template, Operation<?> operation, RequestMapping request) {
+    if (method.takesBody() && !operation.streamsArgument() && request.body().isEmpty()) {
       return template.query();
     }
     Set<String> inPath = new HashSet<>(template.parameters());
     List<String> query = new ArrayList<>(template.query());
     for (Component component : operation.message().components()) {
-      if (!inPath.contains(component.name()) && !query.contains(component.name())) {
-        query.add(component.name());
+      String name = component.name();
+      if (!inPath.contains(name) && !query.contains(name) && !request.binds(name)) {
+        query.add(name);
       }
     }
     return query;

@@ -60,7 +60,7 @@ function operationDetails(api, method, path, operation) {
 }
 
 function parameters(api, operation) {
-  const params = (operation.parameters || []).map((param) => resolve(api, param)).filter((param) => param.in !== 'header');
+  const params = (operation.parameters || []).map((param) => resolve(api, param)).filter((param) => param.in !== 'header' || param.required);
   if (params.length === 0) return [];
   return [el('h3', {}, 'Parameters'), el('dl', {}, params.flatMap((param) => [
     el('dt', {}, param.name),

@@ -10,8 +10,11 @@ export function build(base, method, path, values) {
     } else if (value !== '' && location === 'query') {
       const items = multiple ? value.split('\n').filter((line) => line !== '') : [value];
       items.forEach((item) => query.push(`${encodeURIComponent(name)}=${encodeURIComponent(item)}`));
+    } else if (value !== '' && location === 'cookie') {
+      // Browsers do not send this header, so it takes effect only in the curl command.
+      headers.Cookie = `${headers.Cookie ? `${headers.Cookie}; ` : ''}${name}=${value}`;
     } else if (value !== '') {
-      headers[name] = value;
+      headers[name] = multiple ? value.split('\n').filter((line) => line !== '').join(', ') : value;
     }
   }
   const url = new URL(expandedPath.slice(1), base);

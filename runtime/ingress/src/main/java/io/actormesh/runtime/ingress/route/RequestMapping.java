@@ -1,0 +1,64 @@
+package io.actormesh.runtime.ingress.route;
+
+import io.actormesh.runtime.codec.JsonBinding;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Shape;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+
+/** The message components that a route binds to the whole body, headers and cookies. Immutable. */
+public final class RequestMapping {
+
+  /** The mapping of a route without options. */
+  public static final RequestMapping DEFAULT = new RequestMapping(Optional.empty(), List.of());
+
+  private final List<HeaderParameter> headers;
+  private final JsonBinding json;
+
+  public RequestMapping(Optional<String> body, List<HeaderParameter> headers) {
+    this.headers = List.copyOf(headers);
+    Map<String, String> labels = new HashMap<>();
+    headers.forEach(header -> labels.put(header.component(), header.label()));
+    this.json = new JsonBinding(body, labels);
+  }
+
+  /** Returns the component that is bound to the whole body, if any. */
+  public Optional<String> body() {
+    return json.body();
+  }
+
+  /** Returns the bound headers and cookies in declaration order. */
+  public List<HeaderParameter> headers() {
+    return headers;
+  }
+
+  public JsonBinding json() {
+    return json;
+  }
+
+  /** Returns whether the component is bound to a header or cookie. */
+  public boolean bindsToHeader(String component) {
+    return json.headers().containsKey(component);
+  }
+
+  /** Returns whether the component is bound to the whole body, a header or a cookie. */
+  boolean binds(String component) {
+    return bindsToHeader(component) || body().filter(component::equals).isPresent();
+  }
+
+  /** Adds the values of the bound headers and cookies to {@code parameters}, by component name. */
+  public void readHeaders(
+      HttpRequest request, CompositeShape message, Map<String, List<String>> parameters) {
+    for (HeaderParameter header : headers) {
+      Shape shape =
+          message.components().get(ValuePath.indexOf(message, header.component())).shape();
+      List<String> values = header.values(request, shape instanceof Shape.Items);
+      if (!values.isEmpty()) {
+        parameters.put(header.component(), values);
+      }
+    }
+  }
+}

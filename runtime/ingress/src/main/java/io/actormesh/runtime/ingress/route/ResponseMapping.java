@@ -1,0 +1,74 @@
+package io.actormesh.runtime.ingress.route;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The validated mapping from the replies of a route to its responses. Immutable. */
+public final class ResponseMapping {
+
+  /** The mapping of a route without options. */
+  public static final ResponseMapping DEFAULT =
+      new ResponseMapping(List.of(), null, FailureCode.REJECTED.httpStatus());
+
+  private final List<ResponseCase> cases;
+  private final @Nullable ValuePath content;
+  private final int errorStatus;
+  private final boolean readsMessage;
+
+  /**
+   * Creates a mapping.
+   *
+   * @param content the path to the part of the reply that results in 404 if it is empty, or null
+   */
+  ResponseMapping(List<ResponseCase> cases, @Nullable ValuePath content, int errorStatus) {
+    this.cases = List.copyOf(cases);
+    this.content = content;
+    this.errorStatus = errorStatus;
+    this.readsMessage =
+        cases.stream().flatMap(c -> c.headers().stream()).anyMatch(HeaderTemplate::readsMessage);
+  }
+
+  /** Returns the responses by reply type, or an empty list if the route has default responses. */
+  public List<ResponseCase> cases() {
+    return cases;
+  }
+
+  /** Returns the status for {@code StatusReply.error}. */
+  public int errorStatus() {
+    return errorStatus;
+  }
+
+  /** Returns whether a response header is computed from the request's message. */
+  public boolean readsMessage() {
+    return readsMessage;
+  }
+
+  /** Returns the part of the reply that determines the response, or null for a 404 response. */
+  public @Nullable Object content(Object reply) {
+    return content == null ? reply : content.get(reply);
+  }
+
+  /**
+   * Returns the response for the {@linkplain #content content} of a reply.
+   *
+   * @throws InvalidRequestException if the type of the content is not part of the contract
+   */
+  public ResponseCase select(@Nullable Object value) {
+    Class<?> type =
+        value == null
+            ? ResponseCase.EMPTY
+            : value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    for (ResponseCase candidate : cases) {
+      if (candidate.type() == type || candidate.type() == ResponseCase.ANY) {
+        return candidate;
+      }
+    }
+    throw new InvalidRequestException(
+        ProblemDetails.of(
+            FailureCode.REPLY_NOT_SERIALIZABLE,
+            type.getSimpleName() + " is not a reply type of the operation."));
+  }
+}

@@ -1,0 +1,45 @@
+package io.actormesh.runtime.ingress.route;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of a route as the application declared them, before validation.
+ *
+ * @param status the status of replies whose type has no entry in {@code replyStatuses}
+ * @param errorStatus the status for {@code StatusReply.error}
+ * @param notFoundIfEmpty whether an empty reply, or an empty {@code replyComponent}, results in 404
+ * @param replyComponent the component of the reply that is the response body
+ */
+public record RouteDeclaration(
+    RequestMapping request,
+    Optional<Integer> status,
+    List<ReplyStatus> replyStatuses,
+    Optional<Integer> errorStatus,
+    boolean notFoundIfEmpty,
+    Optional<String> replyComponent,
+    List<ResponseHeader> responseHeaders) {
+
+  public RouteDeclaration {
+    replyStatuses = List.copyOf(replyStatuses);
+    responseHeaders = List.copyOf(responseHeaders);
+  }
+
+  /** The status of the replies of a type and its subtypes. */
+  public record ReplyStatus(Class<?> type, int status) {}
+
+  /**
+   * A response header.
+   *
+   * @param type the type of the replies that have the header, or empty for all successful replies
+   */
+  public record ResponseHeader(Optional<Class<?>> type, String name, String template) {}
+
+  /** Returns whether any option changes the response to a reply other than an error. */
+  boolean mapsReplies() {
+    return status.isPresent()
+        || !replyStatuses.isEmpty()
+        || notFoundIfEmpty
+        || !responseHeaders.isEmpty();
+  }
+}
