@@ -81,7 +81,7 @@ final class IngressHandler {
     this.headerParser = new CallHeaderParser(settings);
     this.completion = completion;
     this.authorizer = authorizer;
-    this.cors = new Cors(settings.security().cors());
+    this.cors = new Cors(RouteCors.withRouteHeaders(settings.security().cors(), routes));
     this.addresses = new ClientAddresses(settings.security().trustedProxies());
     this.maxHeaders = settings.security().limits().headers();
     this.maxHeaderBytes = settings.security().limits().headerBytes();
@@ -258,6 +258,9 @@ final class IngressHandler {
 
   private <C> CompletionStage<Object> call(
       RequestExchange exchange, Route<C> route, RequestedOptions requested, C message) {
+    if (route.response().readsMessage()) {
+      exchange.message = message;
+    }
     if (exchange.session == null) {
       // Create the sticky session only once per request. A WebSocket request can make many calls.
       exchange.session =
