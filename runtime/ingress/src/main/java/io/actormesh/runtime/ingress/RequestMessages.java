@@ -7,15 +7,10 @@ import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.PathText;
-import io.actormesh.runtime.ingress.route.QueryForms;
-import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.Route;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -33,12 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class RequestMessages {
 
   private final JsonMessages json = new JsonMessages();
-  private final List<String> ignoredParameters;
+  private final RequestParameters requestParameters;
 
   RequestMessages(IngressSettings settings) {
-    List<String> ignored = new ArrayList<>(settings.http().ignoredQueryParameters());
-    settings.security().auth().browser().queryParameter().ifPresent(ignored::add);
-    this.ignoredParameters = List.copyOf(ignored);
+    this.requestParameters = new RequestParameters(settings);
   }
 
   /**
@@ -59,23 +52,7 @@ public final class RequestMessages {
    */
   public Map<String, List<String>> parameters(
       Route<?> route, Set<String> query, List<String> values, HttpRequest request) {
-    Optional<String> rawQuery = request.getUri().rawQueryString();
-    RequestMapping mapping = route.request();
-    if (values.isEmpty() && rawQuery.isEmpty() && mapping.headers().isEmpty()) {
-      return Map.of();
-    }
-    Map<String, List<String>> parameters =
-        QueryForms.read(PathText.query(rawQuery.orElse("")), query, ignoredParameters);
-    for (String name : parameters.keySet()) {
-      if (!query.contains(name) || mapping.bindsToHeader(name)) {
-        throw invalid(unknownParameterMessage(route, query, name));
-      }
-    }
-    for (int i = 0; i < values.size(); i++) {
-      parameters.put(route.parameters().get(i), List.of(values.get(i)));
-    }
-    mapping.readHeaders(request, route.operation().message(), parameters);
-    return parameters;
+    return requestParameters.read(route, query, values, request);
   }
 
   /**
@@ -95,18 +72,6 @@ public final class RequestMessages {
           route.label()
               + " does not accept a request body. Use path and query parameters instead.");
     }
-  }
-
-  private static String unknownParameterMessage(Route<?> route, Set<String> query, String name) {
-    List<String> accepted =
-        query.stream().filter(other -> !route.request().bindsToHeader(other)).sorted().toList();
-    return "Unknown query parameter '"
-        + name
-        + "'. "
-        + route.label()
-        + (accepted.isEmpty()
-            ? " accepts no query parameters."
-            : " accepts " + String.join(", ", accepted) + ".");
   }
 
   /**
