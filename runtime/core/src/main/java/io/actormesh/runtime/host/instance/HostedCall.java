@@ -430,7 +430,11 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
    */
   public void reply(Object message) {
     if (!STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
-      instance.onExtraReply(state == CallState.COMPLETED);
+      boolean duplicate = state == CallState.COMPLETED;
+      instance.onExtraReply(duplicate);
+      if (duplicate) {
+        binding.replySender().warnOfDuplicateReply(instance.service());
+      }
       StreamReplies.discard(message, instance.streams());
       releaseIfOverdue(Limiter.Outcome.SUCCESS);
       return;

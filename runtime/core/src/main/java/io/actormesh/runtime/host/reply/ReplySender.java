@@ -15,11 +15,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the message that a service has passed to a reply reference. It validates the reply against
@@ -41,6 +44,10 @@ public final class ReplySender {
     static final SendResult ERROR = new SendResult(true, null, null);
   }
 
+  private static final Logger LOG = LoggerFactory.getLogger(ReplySender.class);
+
+  private final AtomicBoolean duplicateReported = new AtomicBoolean();
+  private final String messageType;
   private final String operation;
   private final ReplyKind kind;
   private final @Nullable Class<?> replyClass;
@@ -50,6 +57,7 @@ public final class ReplySender {
 
   public ReplySender(Operation<?> operation, OperationCodec<?> codec) {
     this.operation = operation.name();
+    this.messageType = operation.messageType().getSimpleName();
     this.kind = operation.replyKind();
     this.replyClass = operation.replyType().map(ReplySender::rawClass).orElse(null);
     this.codec = codec;
@@ -151,6 +159,22 @@ public final class ReplySender {
   private static SendResult reject(InboundCall call, Refusal refusal, LoadReport load) {
     var unused = call.refuse(refusal, load);
     return new SendResult(true, refusal, null);
+  }
+
+  /**
+   * Logs, once per operation, that the service has replied twice. The usual cause is a subscriber
+   * that the contract treats as a reply reference.
+   */
+  public void warnOfDuplicateReply(String service) {
+    if (duplicateReported.compareAndSet(false, true)) {
+      LOG.warn(
+          "Discarded a second reply to a call of {}/{}. A reply reference accepts one message. If"
+              + " the ActorRef is a subscriber, declare the operation with operation({}.class,"
+              + " OperationBuilder::oneWay) and send the message with tell.",
+          service,
+          operation,
+          messageType);
+    }
   }
 
   private static String errorText(Throwable error) {
