@@ -241,14 +241,14 @@ class SupervisionTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRestartFailsOnlyTheEarlierCallsThatRemainUnanswered(Placement placement) {
+  void earlierCallsCanStillBeAnsweredAfterARestart(Placement placement) {
     serve(placement, () -> supervised(SupervisorStrategy.restart()));
-    FakeCall lost = run("hold");
+    FakeCall unanswered = MESH.call(call("k", "hold").withTimeout(Duration.ofSeconds(1)));
     FakeCall piped = run("pipe");
     assertFailed(run("throw"));
+    assertThat(unanswered.awaitRefusal()).isNotEqualTo(RefusalReason.FAILED);
     result.complete("count");
     assertThat(piped.awaitReply()).isEqualTo("1");
-    assertFailed(lost);
   }
 
   @Test
@@ -256,9 +256,7 @@ class SupervisionTest {
     serve(Placement.KEYED, () -> supervised(SupervisorStrategy.restart()));
     FakeCall other = MESH.call(call("other", "hold"));
     await().until(() -> held.size() == 1);
-    FakeCall lost = run("hold");
     assertFailed(run("throw"));
-    assertFailed(lost);
     held.get(0).tell("answered");
     assertThat(other.awaitReply()).isEqualTo("answered");
   }
@@ -274,12 +272,14 @@ class SupervisionTest {
   }
 
   @Test
-  void aRestartAfterAFailedSignalFailsTheLostCall() {
+  void aFailedSignalRestartsTheBehavior() {
     serve(
         Placement.STATELESS,
         () -> Behaviors.supervise(counter()).onFailure(SupervisorStrategy.restart()));
-    assertThat(refusal(run("watch")).detail()).contains("DeathPactException");
-    assertThat(events).containsExactly("setup", "PreRestart", "setup");
+    FakeCall watching = MESH.call(call("k", "watch").withTimeout(Duration.ofSeconds(2)));
+    await().untilAsserted(() -> assertThat(events).containsExactly("setup", "PreRestart", "setup"));
+    assertThat(run("count").awaitReply()).isEqualTo("1");
+    watching.awaitRefusal();
   }
 
   @ParameterizedTest

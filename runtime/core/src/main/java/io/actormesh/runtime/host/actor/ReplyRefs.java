@@ -20,8 +20,17 @@ final class ReplyRefs {
 
   /** Returns an identity set, because the equality of references would register their paths. */
   static Set<ReplyRef> in(Object message) {
+    return search(message, MAX_DEPTH);
+  }
+
+  /** Returns the reply references that are fields of the message itself. */
+  static Set<ReplyRef> directlyIn(Object message) {
+    return search(message, 1);
+  }
+
+  private static Set<ReplyRef> search(Object message, int depth) {
     Set<ReplyRef> found = Collections.newSetFromMap(new IdentityHashMap<>());
-    collect(message, MAX_DEPTH, found);
+    collect(message, depth, found);
     return found;
   }
 

@@ -17,9 +17,9 @@ import java.util.Set;
 record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
 
   /**
-   * The time for which an earlier call may still be answered after a failure. The host cannot know
-   * whether the call's reply reference was lost with the actor's state, or is held by a future or
-   * by another actor that is about to reply.
+   * The time for which an earlier call may still be answered after an unstashed message has failed.
+   * The host cannot know whether the call was that message, or is about to be answered by a future
+   * or by another actor.
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
@@ -30,13 +30,14 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
 
   /**
    * Fails the unanswered calls that this failure affects. A call whose reply reference is in the
-   * failed message fails immediately. If the actor may have lost other calls, those fail unless
-   * they are answered within the grace period.
+   * failed message fails immediately. After a failed unstash, the other calls fail unless they are
+   * answered within the grace period. A restart alone does not fail them, because a future or
+   * another actor may still reply.
    */
   void failEarlierCalls(ServiceInterceptor<?> actor, Refusal refusal) {
     Set<ReplyRef> carried = ReplyRefs.in(trigger);
     // Pekko does not expose which unstashed message failed, so it can be that of any earlier call.
-    boolean mayHaveLostCalls = restarted || PekkoInternals.isUnstashFailure(thrown);
+    boolean mayHaveLostCalls = PekkoInternals.isUnstashFailure(thrown);
     Instance<?> instance = actor.instance;
     long nowNanos = instance.nowNanos();
     instance.forEachCall(
