@@ -63,6 +63,21 @@ public interface RoutedCall {
   }
 
   /**
+   * Returns the entity key that the caller passed outside the message, or null if there is none.
+   */
+  default @Nullable String entityKey() {
+    return null;
+  }
+
+  /**
+   * Returns the key of the target entity, whether it is in the message or was passed outside it.
+   * Returns null if the call has no entity key.
+   */
+  default @Nullable Object resolveEntityKey() {
+    return entityKey();
+  }
+
+  /**
    * Returns whether the calling node belongs to the given node group.
    *
    * @param group a group name, or a label and its value such as {@code zone:eu-1}

@@ -69,6 +69,16 @@ final class FixedRandomCall implements RoutedCall {
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return call.entityKey();
+  }
+
+  @Override
+  public @Nullable Object resolveEntityKey() {
+    return call.resolveEntityKey();
+  }
+
+  @Override
   public boolean from(String group) {
     return call.from(group);
   }

@@ -14,6 +14,7 @@ import io.actormesh.router.traffic.EndpointPartition;
 import io.actormesh.router.traffic.SessionEndpoints;
 import io.actormesh.router.traffic.TrafficPicker;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -73,6 +74,9 @@ public final class ServiceRoute {
     if (partitionPicker != null) {
       return unlessSilent(partitionPicker.pick(call));
     }
+    if (call.entityKey() != null) {
+      return Optional.empty();
+    }
     Optional<Endpoint> bound = current.sessionEndpoints().find(call);
     if (bound.isPresent()) {
       return bound;
@@ -95,12 +99,31 @@ public final class ServiceRoute {
   }
 
   /**
-   * Validates the key of a call to a keyed service. Returns the error message, or empty if the key
-   * is valid.
+   * Validates the entity key of a call. Returns the error message, or empty if the key is valid or
+   * the service has no endpoints, in which case its placement is unknown.
    */
   public Optional<String> validateKey(RoutedCall call) {
+    Snapshot current = snapshot;
+    PartitionPicker partitionPicker = current.partitionPicker();
+    if (partitionPicker != null) {
+      return partitionPicker.validateKey(call);
+    }
+    return call.entityKey() == null || current.endpoints().endpoints().isEmpty()
+        ? Optional.empty()
+        : Optional.of(notKeyed());
+  }
+
+  private String notKeyed() {
+    return "the call has an entity key, but service "
+        + service
+        + " is not keyed (expected: a service that is hosted with Placement.keyed, or a client"
+        + " without forKey)";
+  }
+
+  /** Returns the key of the entity that a call addresses, or null if the call has no key. */
+  public @Nullable Object resolveEntityKey(RoutedCall call) {
     PartitionPicker partitionPicker = snapshot.partitionPicker();
-    return partitionPicker == null ? Optional.empty() : partitionPicker.validateKey(call);
+    return partitionPicker == null ? call.entityKey() : partitionPicker.key(call);
   }
 
   /**
@@ -151,6 +174,9 @@ public final class ServiceRoute {
   public Explanation explain(RoutedCall originalCall) {
     Snapshot current = snapshot;
     RoutedCall call = new FixedRandomCall(originalCall, balancers.random().nextLong() | 1);
+    if (current.partitionPicker() == null && validateKey(call).isPresent()) {
+      return new Explanation("", notKeyed(), "", false, List.of());
+    }
     Optional<Endpoint> bound =
         current.partitionPicker() == null
             ? current.sessionEndpoints().find(call)

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * label, because every Actormesh release propagates labels to other nodes. The bit set must not be
  * modified.
  *
- * @param field the name of the message field that contains the key
+ * @param field the name of the message field that contains the key, or {@link #NO_FIELD}
  * @param partitions the total number of partitions, which is the same on every node
  * @param held the numbers of the partitions that the node owns
  * @param alone whether the node's stored state is inaccessible to other nodes
@@ -23,6 +23,13 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
 
   /** The name of the instance label that lists the partitions that a node owns. */
   public static final String LABEL = "actormesh.keys";
+
+  /**
+   * The key field of a service whose callers pass the key outside the message. No message has a
+   * field with this name, so a node of an earlier release rejects its own calls to such a service
+   * with the message "forKey() is missing".
+   */
+  public static final String NO_FIELD = "forKey()";
 
   /** The maximum number of partitions of a service. */
   public static final int MAX_PARTITIONS = 4096;
@@ -94,6 +101,45 @@ public record HeldPartitions(String field, int partitions, BitSet held, boolean 
                 + " contains the invalid character U+"
                 + HexFormat.of().withUpperCase().toHexDigits((char) invalid)
                 + " (expected: no U+0000 and no unpaired surrogates)");
+  }
+
+  /**
+   * Validates the key of a call, which can be in the message, outside the message, or both. Returns
+   * the error message, or empty if the key is valid.
+   *
+   * @param field the name of the key field, or {@link #NO_FIELD}
+   * @param fieldValue the value of the key field, or null if the field is absent
+   * @param entityKey the key that was passed outside the message, or null if there is none
+   */
+  public static Optional<String> validateKey(
+      String field, @Nullable Object fieldValue, @Nullable String entityKey) {
+    if (field.equals(NO_FIELD)) {
+      return entityKey == null
+          ? Optional.of(
+              "the key is missing (expected: a key passed with forKey(key), because the service"
+                  + " is hosted with Placement.keyed() and its messages have no key field)")
+          : validateKey("the key", entityKey);
+    }
+    Optional<String> problem = validateKey(field, fieldValue);
+    if (problem.isPresent() || entityKey == null || entityKey.equals(String.valueOf(fieldValue))) {
+      return problem;
+    }
+    return validateKey("the key", entityKey)
+        .or(
+            () ->
+                Optional.of(
+                    "forKey('"
+                        + entityKey
+                        + "') contradicts the message's key field "
+                        + field
+                        + ", which is '"
+                        + fieldValue
+                        + "' (expected: the same key, or a client without forKey)"));
+  }
+
+  /** Returns the name of the key for display: the key field, or "key" if there is no such field. */
+  public static String keyName(String field) {
+    return field.equals(NO_FIELD) ? "key" : field;
   }
 
   /**

@@ -19,10 +19,12 @@ public final class PartitionPicker implements Picker {
   private static final Endpoint[] NONE = {};
 
   private final String field;
+  private final boolean hasField;
   private final Endpoint[][] holders;
 
   private PartitionPicker(String field, Endpoint[][] holders) {
     this.field = field;
+    this.hasField = !field.equals(HeldPartitions.NO_FIELD);
     this.holders = holders;
   }
 
@@ -67,7 +69,13 @@ public final class PartitionPicker implements Picker {
 
   /** Validates the call's key. Returns the error message, or empty if the key is valid. */
   public Optional<String> validateKey(RoutedCall call) {
-    return HeldPartitions.validateKey(field, call.argument(field));
+    return HeldPartitions.validateKey(
+        field, hasField ? call.argument(field) : null, call.entityKey());
+  }
+
+  /** Returns the call's key without validating it, or null if the call has no key. */
+  public @Nullable Object key(RoutedCall call) {
+    return hasField ? call.argument(field) : call.entityKey();
   }
 
   @Override
@@ -81,10 +89,15 @@ public final class PartitionPicker implements Picker {
   }
 
   private Endpoint[] holders(RoutedCall call) {
-    Object key = call.argument(field);
-    return key == null || !HeldPartitions.isValidKey(key.toString())
-        ? NONE
-        : holders[partition(key)];
+    Object key = key(call);
+    if (key == null) {
+      return NONE;
+    }
+    String text = key.toString();
+    String entityKey = call.entityKey();
+    boolean valid =
+        HeldPartitions.isValidKey(text) && (entityKey == null || entityKey.equals(text));
+    return valid ? holders[partition(text)] : NONE;
   }
 
   private int partition(Object key) {
@@ -108,10 +121,14 @@ public final class PartitionPicker implements Picker {
 
   @Override
   public String rule(RoutedCall call) {
-    Object key = call.argument(field);
-    return key == null
-        ? "the call has no value for the key field " + field
-        : field
+    Object key = key(call);
+    if (key == null && hasField) {
+      return "the call has no value for the key field " + field;
+    }
+    Optional<String> problem = validateKey(call);
+    return key == null || problem.isPresent()
+        ? problem.orElseThrow()
+        : HeldPartitions.keyName(field)
             + " "
             + key
             + " is in partition "

@@ -96,6 +96,17 @@ class PartitionPickerTest {
   }
 
   @Example
+  void callerThatReadsKeysOnlyFromMessagesGetsClearErrorForServiceWithoutKeyField() {
+    // Earlier releases parse the label in the same way, and validate the field that it names.
+    String label =
+        new HeldPartitions(HeldPartitions.NO_FIELD, 64, new BitSet(), false).toLabelValue();
+    String field = HeldPartitions.parse(label).orElseThrow().field();
+
+    assertThat(HeldPartitions.validateKey(field, null).orElseThrow())
+        .startsWith("forKey() is missing");
+  }
+
+  @Example
   void noPickerIsCreatedForEndpointsWithoutPartitionLabel() {
     assertThat(PartitionPicker.of(new EndpointSet(1, TestEndpoints.ready(3)))).isNull();
   }

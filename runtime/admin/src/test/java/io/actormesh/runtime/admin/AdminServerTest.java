@@ -160,6 +160,7 @@ class AdminServerTest {
             "",
             Map.of(),
             "",
+            "",
             "");
     return new TapBatch(node, List.of(call), 7);
   }

@@ -100,6 +100,12 @@ public final class Call<C> implements LimitedCall, Work {
   /** The span of this call, or null if the span is not recorded. */
   public @Nullable CallSpan span;
 
+  /**
+   * The entity key that the caller passed outside the message, or null. It is set before the call
+   * starts, and calls that are made on behalf of this call do not inherit it.
+   */
+  public @Nullable String entityKey;
+
   /** The estimated heap size of the message in bytes, or 0 if it is unknown. */
   int messageBytes;
 
@@ -277,6 +283,16 @@ public final class Call<C> implements LimitedCall, Work {
   @Override
   public @Nullable Object argument(String path) {
     return target.fields().value(message, path);
+  }
+
+  @Override
+  public @Nullable String entityKey() {
+    return entityKey;
+  }
+
+  @Override
+  public @Nullable Object resolveEntityKey() {
+    return target.route().resolveEntityKey(this);
   }
 
   @Override

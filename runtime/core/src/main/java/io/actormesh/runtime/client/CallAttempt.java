@@ -178,6 +178,11 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return call.entityKey;
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage;
   }

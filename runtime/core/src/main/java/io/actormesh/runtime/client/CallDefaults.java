@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param detached whether calls may outlive the parent call
  * @param owner the name of the calling service for calls without a parent, or null to use the
  *     node's name
+ * @param entityKey the key of the target entity, or null if the client has none
  */
 record CallDefaults(
     @Nullable Duration deadline,
@@ -25,40 +26,63 @@ record CallDefaults(
     Baggage baggage,
     @Nullable Session session,
     boolean detached,
-    @Nullable String owner) {
+    @Nullable String owner,
+    @Nullable String entityKey) {
 
   static final CallDefaults DEFAULT =
-      new CallDefaults(null, null, null, Baggage.EMPTY, null, false, null);
+      new CallDefaults(null, null, null, Baggage.EMPTY, null, false, null, null);
 
   CallDefaults withDeadline(Duration newDeadline) {
     return new CallDefaults(
-        requirePositive(newDeadline), priority, context, baggage, session, detached, owner);
+        requirePositive(newDeadline),
+        priority,
+        context,
+        baggage,
+        session,
+        detached,
+        owner,
+        entityKey);
   }
 
   CallDefaults withPriority(Priority newPriority) {
-    return new CallDefaults(deadline, newPriority, context, baggage, session, detached, owner);
+    return new CallDefaults(
+        deadline, newPriority, context, baggage, session, detached, owner, entityKey);
   }
 
   CallDefaults onBehalfOf(CallContext parent) {
-    return new CallDefaults(deadline, priority, parent, baggage, session, detached, owner);
+    return new CallDefaults(
+        deadline, priority, parent, baggage, session, detached, owner, entityKey);
   }
 
   CallDefaults detachedFor(Duration newDeadline) {
     return new CallDefaults(
-        requirePositive(newDeadline), priority, context, baggage, session, true, owner);
+        requirePositive(newDeadline), priority, context, baggage, session, true, owner, entityKey);
   }
 
   CallDefaults withHeader(String name, String value) {
     return new CallDefaults(
-        deadline, priority, context, baggage.with(name, value), session, detached, owner);
+        deadline,
+        priority,
+        context,
+        baggage.with(name, value),
+        session,
+        detached,
+        owner,
+        entityKey);
   }
 
   CallDefaults withSession(Session newSession) {
-    return new CallDefaults(deadline, priority, context, baggage, newSession, detached, owner);
+    return new CallDefaults(
+        deadline, priority, context, baggage, newSession, detached, owner, entityKey);
   }
 
   CallDefaults withOwner(String service) {
-    return new CallDefaults(deadline, priority, context, baggage, session, detached, service);
+    return new CallDefaults(
+        deadline, priority, context, baggage, session, detached, service, entityKey);
+  }
+
+  CallDefaults withEntityKey(String key) {
+    return new CallDefaults(deadline, priority, context, baggage, session, detached, owner, key);
   }
 
   private static Duration requirePositive(Duration deadline) {

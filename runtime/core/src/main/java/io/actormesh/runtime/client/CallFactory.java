@@ -83,6 +83,7 @@ final class CallFactory<C> {
         new Call<>(
             path, target, message, resolveSettings(operation, source, options), completionListener);
     call.messageBytes = options.messageBytes();
+    call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param report the report in which to record the call's attempts and timings, or null
  * @param messageBytes an estimate of the message's heap size, which counts against the memory
  *     budget of a service in the same process, or 0 if the size is unknown
+ * @param entityKey the key of the target entity, or null to use the key of {@link
+ *     ServiceClient#forKey} or of the message
  */
 public record CallOptions(
     @Nullable Duration deadline,
@@ -41,7 +43,38 @@ public record CallOptions(
     @Nullable Session session,
     boolean inline,
     @Nullable CallReport report,
-    int messageBytes) {
+    int messageBytes,
+    @Nullable String entityKey) {
+
+  /** Creates options without an entity key. */
+  public CallOptions(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      @Nullable String caller,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      int flow,
+      @Nullable String route,
+      Baggage baggage,
+      @Nullable Session session,
+      boolean inline,
+      @Nullable CallReport report,
+      int messageBytes) {
+    this(
+        deadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        null);
+  }
 
   /** Creates options for a message of unknown size. */
   public CallOptions(
@@ -73,4 +106,22 @@ public record CallOptions(
    */
   public static final CallOptions DEFAULT =
       new CallOptions(null, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
+
+  /** Returns a copy of these options with the given entity key. */
+  public CallOptions withEntityKey(String key) {
+    return new CallOptions(
+        deadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        key);
+  }
 }

@@ -45,6 +45,11 @@ record PendingMessageCall(@Override String operation, CallOptions options, Predi
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return options.entityKey();
+  }
+
+  @Override
   public boolean from(String group) {
     return groups.test(group);
   }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
@@ -92,6 +94,11 @@ final class RoutedClient<C> implements ServiceClient<C> {
         call.target.route().explain(call),
         call.policy,
         call.target.retries().available(call.service.retryBudget(), call.startedNanos));
+  }
+
+  @Override
+  public ServiceClient<C> forKey(String key) {
+    return with(defaults.withEntityKey(requireNonNull(key, "key")));
   }
 
   @Override

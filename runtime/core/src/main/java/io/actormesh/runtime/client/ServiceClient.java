@@ -68,6 +68,20 @@ public interface ServiceClient<C> {
   CallExplanation explain(Operation<C> operation, C message, CallOptions options);
 
   /**
+   * Returns a client whose calls go to the entity with the given key. A service that is hosted with
+   * {@code Placement.keyed()} requires such a client, because its messages do not contain the key.
+   * The returned client is cheap to create. Downstream calls do not inherit the key.
+   *
+   * <p>A call fails with {@code MESH-BAD-REQUEST} if the key is invalid, if the service is not
+   * keyed, or if the service has a key field and the message contains a different key.
+   *
+   * @param key the entity key, which has 1 to 200 characters
+   */
+  default ServiceClient<C> forKey(String key) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement forKey");
+  }
+
+  /**
    * Returns a client whose calls use the given deadline. If a parent call has an earlier deadline,
    * the earlier deadline applies.
    */

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.CallHeader;
+import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.ReassemblyBudget;
@@ -28,6 +29,7 @@ final class CallIntake {
   private final ReceivedDefinitions definitions = new ReceivedDefinitions();
   private Baggage baggage = Baggage.EMPTY;
   private int client;
+  private @Nullable String entityKey;
   private long batchNanos;
   private boolean batchStarted;
 
@@ -50,12 +52,24 @@ final class CallIntake {
     client = body.readInt();
   }
 
-  // The pending client hash and baggage are cleared for every call, even a rejected call, so that
+  /** Reads an ENTITY_KEY frame, which applies to the next call. */
+  void onEntityKey(ByteBuf body) {
+    entityKey = EntityKeyFrame.read(body);
+  }
+
+  // The pending client hash, baggage and key are cleared for every call, even a rejected call, so
+  // that
   // they never leak into the next call.
 
   private int takeClient() {
     int taken = client;
     client = 0;
+    return taken;
+  }
+
+  private @Nullable String takeEntityKey() {
+    String taken = entityKey;
+    entityKey = null;
     return taken;
   }
 
@@ -98,7 +112,8 @@ final class CallIntake {
         trace,
         identity,
         takeClient(),
-        takeBaggage());
+        takeBaggage(),
+        takeEntityKey());
   }
 
   /** Returns the arrival time of the current read batch. The clock is read only once per batch. */

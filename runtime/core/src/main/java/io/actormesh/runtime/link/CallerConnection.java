@@ -6,6 +6,7 @@ import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.ChunkedWrites;
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameOutbox;
 import io.actormesh.runtime.link.frame.FrameType;
@@ -140,6 +141,10 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     if (call.client() != 0) {
       writer.client(out, call.client());
+    }
+    String entityKey = call.entityKey();
+    if (entityKey != null) {
+      EntityKeyFrame.write(writer, out, entityKey);
     }
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);

@@ -127,6 +127,13 @@ public abstract class InboundCall {
     return payloadBytes();
   }
 
+  /**
+   * Returns the entity key that the caller passed outside the message, or null if there is none.
+   */
+  public @Nullable String entityKey() {
+    return null;
+  }
+
   /** Returns the baggage propagated with the call, which is empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

@@ -109,6 +109,11 @@ final class LocalCall extends InboundCall {
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return call.entityKey();
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage();
   }

@@ -66,6 +66,13 @@ public abstract class OutboundCall extends OutboundSlot {
     return 0;
   }
 
+  /**
+   * Returns the entity key that the caller passed outside the message, or null if there is none.
+   */
+  public @Nullable String entityKey() {
+    return null;
+  }
+
   /** Returns the baggage propagated with the call, which is empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

@@ -215,6 +215,11 @@ final class ServerCall extends InboundCall {
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return header.entityKey();
+  }
+
+  @Override
   public Baggage baggage() {
     return header.baggage();
   }

@@ -10,6 +10,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the reminder messages of a keyed service, using the same format as stored
@@ -30,7 +31,8 @@ final class ReminderMessages<C> {
   /**
    * Creates a codec for the messages of a contract.
    *
-   * @param keyField the message component that contains the entity key
+   * @param keyField the message component that contains the entity key, or {@code
+   *     HeldPartitions.NO_FIELD}
    */
   ReminderMessages(ServiceContract<C> contract, String keyField) {
     this.contract = contract;
@@ -61,9 +63,10 @@ final class ReminderMessages<C> {
   /**
    * Encodes a message for storage.
    *
+   * @param entityKey the key that was passed outside the message, or null
    * @throws IllegalArgumentException if the message cannot be used as a reminder
    */
-  Encoded encode(C message) {
+  Encoded encode(C message, @Nullable String entityKey) {
     Operation<C> operation =
         contract.operations().stream()
             .filter(each -> each.messageType().isInstance(message))
@@ -78,14 +81,14 @@ final class ReminderMessages<C> {
     }
     Object key =
         FieldPath.of(operation.message(), keyField).map(path -> path.value(message)).orElse(null);
-    HeldPartitions.validateKey(keyField, key)
+    HeldPartitions.validateKey(keyField, key, entityKey)
         .ifPresent(
             problem -> {
               throw invalidReminder(message, "has an invalid key: " + problem);
             });
     try {
       return new Encoded(
-          String.valueOf(key),
+          key == null ? String.valueOf(entityKey) : key.toString(),
           type(operation),
           ByteString.fromArrayUnsafe(entry.codec().encode(message)));
     } catch (CodecException e) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.reminder;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.Rejected;
@@ -42,6 +43,7 @@ public final class ReminderSender<C> {
 
   private final ServiceClient<C> client;
   private final ReminderMessages<C> messages;
+  private final boolean hasKeyField;
   private final ReminderStore store;
   private final Executor blocking;
   private final InstantSource clock;
@@ -55,7 +57,8 @@ public final class ReminderSender<C> {
   /**
    * Creates a sender. It sends nothing until {@link #tick} is called.
    *
-   * @param keyField the message component that contains the entity key
+   * @param keyField the message component that contains the entity key, or {@code
+   *     HeldPartitions.NO_FIELD}
    * @param blocking the executor for blocking calls to the store
    * @param isActiveSender whether this node is currently responsible for sending the reminders
    */
@@ -68,6 +71,7 @@ public final class ReminderSender<C> {
       BooleanSupplier isActiveSender) {
     this.client = client;
     this.messages = new ReminderMessages<>(client.contract(), keyField);
+    this.hasKeyField = !keyField.equals(HeldPartitions.NO_FIELD);
     this.store = store;
     this.blocking = blocking;
     this.clock = clock;
@@ -150,7 +154,7 @@ public final class ReminderSender<C> {
     try {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
       var unused =
-          client
+          (hasKeyField ? client : client.forKey(reminder.key()))
               .call(stored.operation(), stored.message(), CallOptions.DEFAULT)
               .whenCompleteAsync(
                   (reply, failure) -> onDeliveryCompleted(lane, reminder, failure), blocking);

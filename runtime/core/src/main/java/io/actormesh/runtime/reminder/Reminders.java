@@ -26,6 +26,15 @@ import org.apache.pekko.actor.typed.ActorRef;
 public interface Reminders<C> {
 
   /**
+   * Returns a view that schedules reminders for the entity with the given key. A service that is
+   * hosted with {@code Placement.keyed()} requires it, because its messages do not contain the key.
+   * If the service has a key field, each message must contain the same key.
+   */
+  default Reminders<C> forKey(String key) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement forKey");
+  }
+
+  /**
    * Schedules a message to be delivered once.
    *
    * @param name identifies the reminder within its entity; an existing reminder with the same name
@@ -33,7 +42,7 @@ public interface Reminders<C> {
    * @param time the delivery time. Delivery may be up to a second late, and is immediate if the
    *     time is in the past
    * @param message creates the message, such as {@code replyTo -> new Expire(cartId, replyTo)}; the
-   *     key in the message selects the entity
+   *     key in the message, or the key of {@link #forKey}, selects the entity
    * @param <R> the reply type, which must be given explicitly: {@code reminders.<Done>at(...)}
    * @return a stage that completes when the reminder has been stored
    */

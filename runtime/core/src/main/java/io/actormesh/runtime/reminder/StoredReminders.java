@@ -6,11 +6,13 @@ import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An implementation of {@link Reminders} that persists the reminders in a {@link ReminderStore}.
@@ -31,11 +33,13 @@ public final class StoredReminders<C> implements Reminders<C> {
   private final OrderedWrites writes;
   private final InstantSource clock;
   private final ActorRef<?> placeholderReplyTo;
+  private final @Nullable String entityKey;
 
   /**
    * Creates the reminders of a service.
    *
-   * @param keyField the message component that contains the entity key
+   * @param keyField the message component that contains the entity key, or {@code
+   *     HeldPartitions.NO_FIELD}
    * @param placeholderReplyTo the reply reference that is used to build a message for storage; the
    *     real one is supplied on delivery
    */
@@ -52,6 +56,22 @@ public final class StoredReminders<C> implements Reminders<C> {
     this.writes = writes;
     this.clock = clock;
     this.placeholderReplyTo = placeholderReplyTo;
+    this.entityKey = null;
+  }
+
+  private StoredReminders(StoredReminders<C> source, String entityKey) {
+    this.service = source.service;
+    this.messages = source.messages;
+    this.store = source.store;
+    this.writes = source.writes;
+    this.clock = source.clock;
+    this.placeholderReplyTo = source.placeholderReplyTo;
+    this.entityKey = entityKey;
+  }
+
+  @Override
+  public Reminders<C> forKey(String key) {
+    return new StoredReminders<>(this, Objects.requireNonNull(key, "key"));
   }
 
   @Override
@@ -79,7 +99,7 @@ public final class StoredReminders<C> implements Reminders<C> {
       long intervalMillis,
       Function<ActorRef<R>, ? extends C> message) {
     ReminderMessages.Encoded encoded =
-        messages.encode(message.apply((ActorRef<R>) placeholderReplyTo));
+        messages.encode(message.apply((ActorRef<R>) placeholderReplyTo), entityKey);
     StoredReminder reminder =
         new StoredReminder(
             service,

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.tap;
 
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A call captured by a tap.
@@ -22,6 +23,8 @@ import java.util.Map;
  * @param message the request as JSON, truncated to {@value #MAX_BODY_LENGTH} characters. Empty if
  *     bodies were not requested, or an explanatory note if the node does not allow them
  * @param reply the reply, in the same format as {@code message}
+ * @param entityKey the entity key that the caller passed outside the message; empty if there is
+ *     none
  */
 public record TappedCall(
     long at,
@@ -39,7 +42,8 @@ public record TappedCall(
     String trace,
     Map<String, String> headers,
     String message,
-    String reply) {
+    String reply,
+    String entityKey) {
 
   /**
    * The maximum length of a captured request or reply body, in characters. It keeps a batch well
@@ -51,6 +55,8 @@ public record TappedCall(
     headers = Map.copyOf(headers);
     message = truncate(message);
     reply = truncate(reply);
+    // A node of an earlier release does not send the key.
+    entityKey = truncate(Objects.requireNonNullElse(entityKey, ""));
   }
 
   private static String truncate(String text) {

@@ -150,6 +150,11 @@ final class InMemoryCall extends InboundCall {
   }
 
   @Override
+  public @Nullable String entityKey() {
+    return call.entityKey();
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage();
   }

@@ -84,6 +84,13 @@ abstract class LinkContract {
   }
 
   @Test
+  void entityKeyAppliesOnlyToItsOwnCall() {
+    serverHandler().setBehavior(call -> TestInboundHandler.reply(call, "key " + call.entityKey()));
+    awaitOutcome(send(TestCall.echo("x").forKey("Käse 😀")), "reply key Käse 😀");
+    awaitOutcome(send(TestCall.echo("x")), "reply key null");
+  }
+
+  @Test
   void deadlineIsPropagatedAsRemainingTime() {
     send(TestCall.echo("x", Duration.ofSeconds(20)));
     await().until(() -> !serverHandler().calls().isEmpty());

@@ -28,6 +28,7 @@ public final class TestCall extends OutboundCall {
   private @Nullable String identity;
   private Baggage baggage = Baggage.EMPTY;
   private int client;
+  private @Nullable String entityKey;
   private Flow.@Nullable Publisher<ByteBuf> argument;
   private String caller = "tester";
   private volatile Flow.@Nullable Publisher<ByteBuf> stream;
@@ -75,6 +76,11 @@ public final class TestCall extends OutboundCall {
 
   TestCall forClient(int hash) {
     client = hash;
+    return this;
+  }
+
+  TestCall forKey(String key) {
+    entityKey = key;
     return this;
   }
 
@@ -179,6 +185,11 @@ public final class TestCall extends OutboundCall {
   @Override
   public @Nullable String identity() {
     return identity;
+  }
+
+  @Override
+  public @Nullable String entityKey() {
+    return entityKey;
   }
 
   @Override

@@ -68,7 +68,7 @@ class CallTapTest {
         each.add(
             new TappedCall(
                 0, "n1", "cart", "", "stock", "reserve", "OK", "n2/0", 1, 9, 1, 2, "", Map.of(), "",
-                ""));
+                "", ""));
       }
     }
   }

@@ -66,6 +66,7 @@ class MeshTapsTest {
             "",
             Map.of("t", "1"),
             "{}",
+            "",
             "");
     tap.add(call);
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A simulated call that is used to explain a routing decision. It is never sent.
  *
  * @param attributes the attributes of the call: {@code operation}, {@code caller}, {@code
- *     identity}, {@code header:<name>}, {@code argument:<field>} and {@code session}
+ *     identity}, {@code entity-key}, {@code header:<name>}, {@code argument:<field>} and {@code
+ *     session}
  * @param groups tests whether this node, which acts as the caller, belongs to a group
  * @param keyAttribute the call attribute that the service's policy uses as the load balancing key
  */
@@ -53,6 +54,11 @@ record HypotheticalCall(
   public long session() {
     String session = attributes.get("session");
     return session == null ? 0 : KeyHash.of(session);
+  }
+
+  @Override
+  public @Nullable String entityKey() {
+    return attributes.get("entity-key");
   }
 
   @Override

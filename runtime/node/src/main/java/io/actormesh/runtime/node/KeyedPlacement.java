@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -56,7 +57,18 @@ public final class KeyedPlacement {
   }
 
   /**
-   * Returns the name of the message field that contains the key.
+   * Returns whether the messages contain the key. If not, callers pass it outside the message.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean hasField() {
+    return !field.equals(HeldPartitions.NO_FIELD);
+  }
+
+  /**
+   * Returns the name of the message field that contains the key, or {@code
+   * HeldPartitions.NO_FIELD}.
    *
    * @hidden
    */

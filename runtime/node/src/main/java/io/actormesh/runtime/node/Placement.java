@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,6 +74,22 @@ public final class Placement {
    */
   public static KeyedPlacement keyed(String field) {
     return new KeyedPlacement(field);
+  }
+
+  /**
+   * Returns the placement of a keyed service whose messages do not contain the key, as is usual
+   * with Pekko Cluster Sharding. Callers pass the key with {@link
+   * io.actormesh.runtime.client.ServiceClient#forKey}. In all other respects, the service behaves
+   * as described for {@link #keyed(String)}.
+   *
+   * <pre>{@code
+   * .host(Cart.CONTRACT, Placement.keyed(), cartId -> Cart.create(cartId))
+   *
+   * client.forKey("cart-1").ask(Cart.Show::new)
+   * }</pre>
+   */
+  public static KeyedPlacement keyed() {
+    return new KeyedPlacement(HeldPartitions.NO_FIELD);
   }
 
   /**

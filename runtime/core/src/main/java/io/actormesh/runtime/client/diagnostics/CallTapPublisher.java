@@ -66,7 +66,8 @@ public final class CallTapPublisher {
         call.trace == null ? "" : call.trace.traceId(),
         call.baggage.toMap(),
         open.body(() -> serializeOrDescribe(() -> json.message(call))),
-        reply == null ? "" : open.body(() -> serializeOrDescribe(() -> json.reply(call, reply))));
+        reply == null ? "" : open.body(() -> serializeOrDescribe(() -> json.reply(call, reply))),
+        call.entityKey == null ? "" : call.entityKey);
   }
 
   private static String serializeOrDescribe(Supplier<byte[]> serializer) {

@@ -56,8 +56,8 @@ final class AttemptLayer implements CallLayer {
   }
 
   /**
-   * Fails a call to a keyed service if its key is missing or invalid, because no endpoint could
-   * serve it. Returns whether the key was invalid.
+   * Fails a call if its entity key is missing or invalid, or if it has a key although the service
+   * is not keyed, because no endpoint could serve it. Returns whether the key was invalid.
    */
   private static boolean rejectIfKeyInvalid(Call<?> call) {
     Optional<String> problem = call.target.route().validateKey(call);

@@ -84,7 +84,7 @@ public final class MirroredCalls {
   private <C> void send(Call<C> call, MirrorRule rule, MirrorStats serviceStats) {
     try {
       CallSettings terms = mirroredCallSettings(call, rule);
-      path.start(
+      Call<C> copy =
           new Call<>(
               path,
               call.target,
@@ -92,7 +92,9 @@ public final class MirroredCalls {
               terms,
               (mirrored, outcome) ->
                   executeOrDrop(
-                      () -> compare(call, mirrored, outcome, rule, serviceStats), serviceStats)));
+                      () -> compare(call, mirrored, outcome, rule, serviceStats), serviceStats));
+      copy.entityKey = call.entityKey;
+      path.start(copy);
     } catch (RuntimeException e) {
       // Sending can fail if the baggage has no room for the mirror header, or if the message was
       // mutated after the original call.

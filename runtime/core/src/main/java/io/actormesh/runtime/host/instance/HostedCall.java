@@ -551,6 +551,13 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   }
 
   /**
+   * Returns the entity key that the caller passed outside the message, or null if there is none.
+   */
+  public @Nullable String entityKey() {
+    return inbound.entityKey();
+  }
+
+  /**
    * Records the queue time and the service time on the inbound call, and returns the service time
    * in nanoseconds.
    */

@@ -14,7 +14,7 @@ public final class KeyReader<C> {
 
   /**
    * Creates a reader for the record component with the given name, which every message of the
-   * contract must have.
+   * contract must have, unless the name is {@code HeldPartitions.NO_FIELD}.
    */
   public KeyReader(ServiceContract<C> contract, String field) {
     for (Operation<C> operation : contract.operations()) {

@@ -194,8 +194,10 @@ public final class KeyedActors<C> {
     if (message == null) {
       return;
     }
-    Object value = keys.key(call.operation(), message);
-    Optional<String> problem = HeldPartitions.validateKey(ownership.field(), value);
+    Object fieldValue = keys.key(call.operation(), message);
+    Optional<String> problem =
+        HeldPartitions.validateKey(ownership.field(), fieldValue, call.entityKey());
+    Object value = fieldValue == null ? call.entityKey() : fieldValue;
     if (value == null || problem.isPresent()) {
       reject(
           call,

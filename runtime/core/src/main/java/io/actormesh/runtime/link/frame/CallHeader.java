@@ -19,4 +19,5 @@ public record CallHeader(
     @Nullable TraceContext trace,
     @Nullable String identity,
     int client,
-    Baggage baggage) {}
+    Baggage baggage,
+    @Nullable String entityKey) {}

@@ -67,6 +67,9 @@ public final class FrameType {
    */
   public static final int RENEW = 16;
 
+  /** Carries the entity key of the next CALL frame. Always optional. */
+  public static final int ENTITY_KEY = 17;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 

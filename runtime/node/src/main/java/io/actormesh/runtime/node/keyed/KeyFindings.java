@@ -46,7 +46,8 @@ public final class KeyFindings {
 
   /** Checks that every message type of a keyed service has the key field. */
   public static void checkKeyed(Hosting<?> hosting, Findings findings) {
-    String field = hosting.keyed().map(KeyedPlacement::field).orElse("");
+    String field =
+        hosting.keyed().filter(KeyedPlacement::hasField).map(KeyedPlacement::field).orElse("");
     List<String> operationsWithoutKey =
         hosting.contract().operations().stream()
             .filter(operation -> FieldPath.of(operation.message(), field).isEmpty())
@@ -63,7 +64,8 @@ public final class KeyFindings {
                   + "' is missing or not single-valued in "
                   + String.join(", ", operationsWithoutKey),
               "Add a record component with that name, such as a String, to every message of the"
-                  + " service, or use a field that all messages have as the key"));
+                  + " service, use a field that all messages have as the key, or use"
+                  + " Placement.keyed() and pass the key with client.forKey(key)"));
     }
   }
 
