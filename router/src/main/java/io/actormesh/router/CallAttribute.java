@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An attribute of a call that a policy can refer to: {@code identity}, {@code caller}, {@code
- * operation}, {@code header:<name>} or {@code argument:<field>}. Traffic rules match on the
- * attribute's value, and routing keys are a hash of the value.
+ * operation}, {@code entity-key}, {@code header:<name>} or {@code argument:<field>}. Traffic rules
+ * match on the attribute's value, and routing keys are a hash of the value.
  *
  * @param kind the source of the value
  * @param name the name of the header or argument, or an empty string for the other kinds
@@ -26,7 +26,10 @@ public record CallAttribute(Kind kind, String name) {
     /** A header of the call ({@link RoutedCall#header(String)}). */
     HEADER,
     /** A field of the request message ({@link RoutedCall#argument(String)}). */
-    ARGUMENT;
+    ARGUMENT,
+
+    /** The key of the entity that a call to a keyed service addresses. */
+    ENTITY_KEY;
 
     private boolean requiresName() {
       return this == HEADER || this == ARGUMENT;
@@ -35,7 +38,7 @@ public record CallAttribute(Kind kind, String name) {
 
   /** The list of accepted formats, for use in error messages. */
   public static final String EXPECTED =
-      "identity, caller, operation, header:<name> or argument:<field>";
+      "identity, caller, operation, entity-key, header:<name> or argument:<field>";
 
   /**
    * Parses an attribute such as {@code identity} or {@code argument:customer.id}. Returns empty if
@@ -68,6 +71,7 @@ public record CallAttribute(Kind kind, String name) {
       case OPERATION -> call.operation();
       case HEADER -> call.header(name);
       case ARGUMENT -> call.argument(name);
+      case ENTITY_KEY -> call.resolveEntityKey();
     };
   }
 
@@ -90,6 +94,6 @@ public record CallAttribute(Kind kind, String name) {
   }
 
   private static String keyword(Kind kind) {
-    return kind.name().toLowerCase(Locale.ROOT);
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

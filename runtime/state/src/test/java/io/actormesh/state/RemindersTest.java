@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -30,12 +31,20 @@ import org.junit.jupiter.api.Test;
         """)
 class RemindersTest {
 
+  /** A service that ignores the ID in the messages, and takes the key from the client. */
+  private static final ServiceContract<Lease.Command> KEYLESS =
+      ServiceContract.of("keyless", Lease.Command.class);
+
   @EachNode
   static void node(MeshNodeBuilder node) {
     node.hostWith(
         Lease.CONTRACT,
         Placement.keyed("id").storing(Lease.Event.class, Lease.Log.class),
         (clients, id) -> Lease.create(id, clients.reminders(Lease.CONTRACT)));
+    node.hostWith(
+        KEYLESS,
+        Placement.keyed().storing(Lease.Event.class, Lease.Log.class),
+        (clients, id) -> Lease.create("keyless-" + id, clients.reminders(KEYLESS).forKey(id)));
   }
 
   private static <R> R get(CompletionStage<R> call) throws Exception {
@@ -73,6 +82,20 @@ class RemindersTest {
     await().atMost(20, SECONDS).until(() -> received(leases, "a").contains("next"));
     assertThat(received(leases, "a")).filteredOn("due"::equals).hasSize(1);
     assertThat(received(leases, "a")).doesNotContain("late", "cancelled");
+  }
+
+  @Test
+  void entityWithoutKeyFieldReceivesRemindersAndKeepsItsState(MeshCluster mesh) throws Exception {
+    ServiceClient<Lease.Command> lease = mesh.client(KEYLESS).forKey("k");
+
+    remind(lease, "ignored", "due", Duration.ZERO, false);
+
+    await().atMost(20, SECONDS).until(() -> received(lease, "ignored").contains("due"));
+    get(mesh.entities("keyless").passivate("k"));
+    assertThat(received(lease, "ignored")).contains("due");
+    assertThat(received(mesh.client(KEYLESS).forKey("other"), "ignored")).isEmpty();
+    assertThat(get(mesh.entities("keyless").events("k", 0, 10))).isNotEmpty();
+    assertThat(get(mesh.entities("keyless").erase("k"))).isPositive();
   }
 
   @Test

@@ -34,6 +34,12 @@ final class ExplainCommand implements Callable<Integer> {
   private String identity = "";
 
   @Option(
+      names = "--key",
+      paramLabel = "<key>",
+      description = "The entity key, for a keyed service whose messages do not contain it.")
+  private String key = "";
+
+  @Option(
       names = {"-H", "--header"},
       paramLabel = "<name=value>",
       description = "A request header of the call. Can be repeated.")
@@ -55,7 +61,8 @@ final class ExplainCommand implements Callable<Integer> {
         AdminRequest.get("services", service, "explain")
             .with("operation", operation)
             .with("caller", caller)
-            .with("identity", identity);
+            .with("identity", identity)
+            .with("entity-key", key);
     for (Map.Entry<String, String> header : headers.entrySet()) {
       request = request.with("header:" + header.getKey(), header.getValue());
     }

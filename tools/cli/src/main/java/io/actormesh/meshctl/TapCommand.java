@@ -140,6 +140,7 @@ final class TapCommand implements Callable<Integer> {
             + call.path("operation").asText());
     parts.add(call.path("outcome").asText());
     parts.add(TextFormats.latency(call, "totalMicros"));
+    addIfPresent(parts, "key ", call, "entityKey");
     addIfPresent(parts, "at ", call, "endpoint");
     if (call.path("attempts").asInt() != 1) {
       parts.add(call.path("attempts").asText() + " attempts");

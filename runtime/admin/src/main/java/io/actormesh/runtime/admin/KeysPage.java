@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The response body of {@code /mesh/v1/services/{name}/keys}: the placement of a keyed service's
  * partitions.
  *
- * @param field the message field that contains the key
+ * @param field the message field that contains the key, or "key" if the messages contain no key
  * @param partitions the total number of partitions
  * @param nodes the nodes that own partitions or are eligible to own them
  * @param unplaced the partitions that are currently not assigned to any node
@@ -75,7 +75,7 @@ record KeysPage(
     return Optional.of(
         new KeysPage(
             service.name(),
-            first.field(),
+            HeldPartitions.keyName(first.field()),
             first.partitions(),
             owners,
             HeldPartitions.ranges(unplaced),

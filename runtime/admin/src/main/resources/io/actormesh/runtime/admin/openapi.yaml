@@ -158,6 +158,10 @@ paths:
         in: query
         description: The session of the call.
         schema: {type: string}
+      - name: entity-key
+        in: query
+        description: The entity key, for a keyed service whose messages do not contain it.
+        schema: {type: string}
       - name: attributes
         in: query
         description: Additional call attributes, named header:<name> or argument:<field>.
@@ -905,7 +909,7 @@ components:
       type: object
       properties:
         service: {type: string, description: The name of the service.}
-        field: {type: string, description: The message field that contains the key.}
+        field: {type: string, description: 'The message field that contains the key, or "key" if the messages contain no key.'}
         partitions: {type: integer, description: The total number of partitions.}
         nodes:
           type: array
@@ -1204,6 +1208,7 @@ components:
             were not requested.'}
         reply: {type: string, description: 'The first 1000 characters of the reply as JSON, or an empty string if bodies were
             not requested.'}
+        entityKey: {type: string, description: 'The entity key that the caller passed outside the message, or an empty string.'}
       required: [at, node, caller, identity, service, operation, outcome, endpoint, attempts, totalMicros, queuedMicros,
         servedMicros, trace, headers, message, reply]
       description: One call in the tap stream. The stream may also contain lines with only the fields "node" and "dropped",

@@ -88,6 +88,12 @@ final class CallLimits {
           "at = service cannot be combined with an argument attribute, because the serving node"
               + " decodes arguments only after admission",
           "Remove the at setting so that the calling node enforces the limit");
+    } else if (limit.attributes().anyMatch(attribute -> attribute.kind() == Kind.ENTITY_KEY)) {
+      rule.reject(
+          AT,
+          "at = service cannot be combined with entity-key, because the serving node determines"
+              + " the key only after admission",
+          "Remove the at setting so that the calling node enforces the limit");
     }
   }
 
