@@ -37,6 +37,10 @@ public final class StreamRunner {
     this.attributes = ActorAttributes.dispatcher(dispatcher);
   }
 
+  public ActorSystem<?> system() {
+    return system;
+  }
+
   /** Runs a source into a sink. Returns immediately and materializes the stream asynchronously. */
   <T> void run(Source<T, NotUsed> source, Sink<T, ?> sink, Consumer<Throwable> onFailure) {
     try {

@@ -11,6 +11,7 @@ import org.apache.pekko.actor.ActorRefProvider;
 import org.apache.pekko.actor.InternalActorRef;
 import org.apache.pekko.actor.InvalidMessageException;
 import org.apache.pekko.actor.MinimalActorRef;
+import org.apache.pekko.actor.Status;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.sysmsg.DeathWatchNotification;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
@@ -117,6 +118,11 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
   public void $bang(Object message, @Nullable ActorRef sender) {
     if (message == null) {
       throw InvalidMessageException.apply("Message is null");
+    }
+    if (message instanceof Status.Failure failure) {
+      // A client's ActorRef sends this if the service has delegated the call and that call failed.
+      call.fail(RefusalMessages.failed(failure.cause()), Limiter.Outcome.IGNORED);
+      return;
     }
     call.reply(message);
   }
