@@ -7,6 +7,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.PublishedPolicy;
@@ -61,6 +62,12 @@ final class CallFactory<C> {
   @SuppressWarnings("unchecked") // The placeholder ignores all messages, so any type is safe.
   <R> C message(Function<ActorRef<R>, ? extends C> messageFactory) {
     return messageFactory.apply((ActorRef<R>) environment.encoding().placeholder());
+  }
+
+  /** Returns whether the reference is one of the placeholders that stand in for a reply ref. */
+  @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
+  boolean isPlaceholder(ActorRef<?> replyTo) {
+    return replyTo == environment.encoding().placeholder() || replyTo == PlaceholderRef.INSTANCE;
   }
 
   Call<C> call(

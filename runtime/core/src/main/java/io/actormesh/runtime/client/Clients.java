@@ -53,6 +53,7 @@ public final class Clients implements AutoCloseable {
   private final MirroredCalls mirrored;
   private final RecentFailures failures;
   private final Completions completions;
+  private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<String, ServiceBulkhead> bulkheads = new ConcurrentHashMap<>();
@@ -60,6 +61,7 @@ public final class Clients implements AutoCloseable {
   /** Creates the client factory for the node that {@code environment} describes. */
   public Clients(ClientEnvironment environment) {
     this.environment = environment;
+    this.refs = new ClientRefs(environment);
     this.mirrored = new MirroredCalls(environment);
     this.failures = new RecentFailures(environment.node().ticker().nowNanos());
     this.path = CallPath.create(environment, mirrored, failures);
@@ -113,7 +115,7 @@ public final class Clients implements AutoCloseable {
       targets.put(operation, newTarget(contract, operation, codec));
     }
     CallFactory<C> factory = new CallFactory<>(contract, targets, policy, environment);
-    return new RoutedClient<>(factory, path, completions, CallDefaults.DEFAULT, false);
+    return new RoutedClient<>(factory, path, completions, refs, CallDefaults.DEFAULT, false);
   }
 
   /**

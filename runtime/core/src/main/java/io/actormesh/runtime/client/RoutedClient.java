@@ -15,6 +15,7 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,21 +26,29 @@ import org.jspecify.annotations.Nullable;
 /** The {@link ServiceClient} implementation, which sends calls through a {@link CallPath}. */
 final class RoutedClient<C> implements ServiceClient<C> {
 
+  private static final UnaryOperator<Object> UNCHANGED = UnaryOperator.identity();
+
   private final CallFactory<C> callFactory;
   private final CallPath path;
   private final Completions completions;
+  private final ClientRefs refs;
   private final CallDefaults defaults;
   private final boolean inline;
+
+  /** The reference is cached because its path contains the session token, which can change. */
+  private volatile @Nullable ActorRef<C> ref;
 
   RoutedClient(
       CallFactory<C> callFactory,
       CallPath path,
       Completions completions,
+      ClientRefs refs,
       CallDefaults defaults,
       boolean inline) {
     this.callFactory = callFactory;
     this.path = path;
     this.completions = completions;
+    this.refs = refs;
     this.defaults = defaults;
     this.inline = inline;
   }
@@ -50,7 +59,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
   public <R> MeshFuture<R> ask(Function<ActorRef<R>, ? extends C> message) {
     C request = callFactory.message(message);
     Operation<C> operation = contract().operationOf(request);
-    requireReply(operation);
+    requireReply(operation, request);
     boolean status = operation.replyKind() == ReplyKind.STATUS;
     return (MeshFuture<R>) start(operation, request, CallOptions.DEFAULT, status);
   }
@@ -60,7 +69,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
   public <R> MeshFuture<R> askWithStatus(Function<ActorRef<StatusReply<R>>, ? extends C> message) {
     C request = callFactory.message(message);
     Operation<C> operation = contract().operationOf(request);
-    requireReply(operation);
+    requireReply(operation, request);
     return (MeshFuture<R>) start(operation, request, CallOptions.DEFAULT, false);
   }
 
@@ -72,7 +81,8 @@ final class RoutedClient<C> implements ServiceClient<C> {
       throw new IllegalArgumentException(
           "operation: "
               + operation.name()
-              + " has a reply (expected: a one-way operation; use ask instead)");
+              + " has a reply (expected: a one-way operation; use ask instead). "
+              + oneWayHint(operation));
     }
     MeshFuture<?> accepted = start(operation, message, CallOptions.DEFAULT, false);
     return (MeshFuture<Done>) accepted;
@@ -97,7 +107,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   @Override
-  public ServiceClient<C> forKey(String key) {
+  public RoutedClient<C> forKey(String key) {
     return with(defaults.withEntityKey(requireNonNull(key, "key")));
   }
 
@@ -146,8 +156,23 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   @Override
-  public ServiceClient<C> inline() {
-    return new RoutedClient<>(callFactory, path, completions, defaults, true);
+  public RoutedClient<C> inline() {
+    return new RoutedClient<>(callFactory, path, completions, refs, defaults, true);
+  }
+
+  @Override
+  public ActorRef<C> ref() {
+    ActorRef<C> current = ref;
+    if (current == null) {
+      current = ref(UNCHANGED);
+      ref = current;
+    }
+    return current;
+  }
+
+  /** Returns a reference that converts each message; see {@link ClientRefs#create}. */
+  <T> ActorRef<T> ref(UnaryOperator<Object> unwrap) {
+    return refs.create(this, unwrap);
   }
 
   @Override
@@ -167,8 +192,16 @@ final class RoutedClient<C> implements ServiceClient<C> {
     callFactory.clearEdgeCache();
   }
 
-  private RoutedClient<C> with(CallDefaults newDefaults) {
-    return new RoutedClient<>(callFactory, path, completions, newDefaults, inline);
+  CallFactory<C> callFactory() {
+    return callFactory;
+  }
+
+  CallDefaults defaults() {
+    return defaults;
+  }
+
+  RoutedClient<C> with(CallDefaults newDefaults) {
+    return new RoutedClient<>(callFactory, path, completions, refs, newDefaults, inline);
   }
 
   private MeshFuture<Object> start(
@@ -241,12 +274,30 @@ final class RoutedClient<C> implements ServiceClient<C> {
     }
   }
 
-  private static void requireReply(Operation<?> operation) {
+  private void requireReply(Operation<C> operation, C request) {
     if (operation.oneWay()) {
       throw new IllegalArgumentException(
           "operation: "
               + operation.name()
               + " is one-way (expected: an operation with a reply; use tell instead)");
     }
+    ActorRef<?> replyTo = operation.replyTo(request);
+    if (replyTo != null && !callFactory.isPlaceholder(replyTo)) {
+      throw new IllegalArgumentException(
+          "operation: "
+              + operation.name()
+              + " has the reply reference "
+              + replyTo
+              + " (expected: the reference that ask passed to the message factory). "
+              + oneWayHint(operation));
+    }
+  }
+
+  private static String oneWayHint(Operation<?> operation) {
+    return "If the ActorRef in the message is a subscriber and not a reply reference, declare"
+        + " operation("
+        + operation.messageType().getSimpleName()
+        + ".class, OperationBuilder::oneWay) on the contract builder and send the message with"
+        + " tell";
   }
 }

@@ -31,6 +31,8 @@ public interface ServiceClient<C> {
    * @param message a function that creates the message from a reply ref, such as {@code r -> new
    *     Greet("Ann", r)}. It runs once, on the calling thread. The ref is only a placeholder, so do
    *     not send messages to it
+   * @throws IllegalArgumentException if the operation is one-way, or if the message contains a
+   *     reply ref other than the placeholder
    */
   <R> MeshFuture<R> ask(Function<ActorRef<R>, ? extends C> message);
 
@@ -138,6 +140,24 @@ public interface ServiceClient<C> {
    */
   default ServiceClient<C> inline() {
     return this;
+  }
+
+  /**
+   * Returns an actor reference that sends its messages through this client, for code that uses
+   * {@code tell}, {@code AskPattern} or {@code context.ask}. Each message starts a call on the
+   * sending thread, so it inherits the current call context.
+   *
+   * <p>The reply to a request is sent to the reply ref in the message, and a rejection arrives as
+   * {@code StatusReply.error}. A {@link io.actormesh.runtime.failure.MeshFailure} fails an ask
+   * immediately, and reaches an actor as {@code StatusReply.error} if the operation replies with a
+   * {@link StatusReply}. Any other failure, and any message that is not an operation, is counted
+   * and logged at a limited rate. The timeout of an ask does not change the call's deadline.
+   *
+   * <p>The reference terminates only with its node. It can be sent to other nodes, whose messages
+   * then pass through this node.
+   */
+  default ActorRef<C> ref() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement ref");
   }
 
   /** Returns the contract of the target service. */
