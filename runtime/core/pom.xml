@@ -48,6 +48,12 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-sharding_${scala.binary.version}</artifactId>
     </dependency>
+    <!-- Only MeshSharding uses it, and the applications that need that class already have it. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-stream-typed_${scala.binary.version}</artifactId>

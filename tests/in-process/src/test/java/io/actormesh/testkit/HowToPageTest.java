@@ -44,6 +44,24 @@ class HowToPageTest {
         .allSatisfy(compiledIn("Auction"));
   }
 
+  @Test
+  void actorRefPageQuotesCompiledCode() throws IOException {
+    String page = Files.readString(Path.of("../../docs/how-to/actor-ref-clients.md"));
+
+    assertThat(blocks(page).stream().flatMap(String::lines))
+        .hasSize(6)
+        .allSatisfy(compiledIn("ClientRefTest"));
+  }
+
+  @Test
+  void keyedServicesPageQuotesCompiledCode() throws IOException {
+    String page = Files.readString(Path.of("../../docs/how-to/keyed-services.md"));
+
+    assertThat(blocks(page.substring(page.indexOf("## Messages without a key"))))
+        .hasSize(2)
+        .allSatisfy(compiledIn("ForKeyTest"));
+  }
+
   private static List<String> blocks(String page) {
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
         .matcher(page)

@@ -72,6 +72,11 @@ public final class KeyedActors<C> {
   /** A request to release a suspension that was created by {@link Suspend}. */
   record Resume(String key) implements Message {}
 
+  /**
+   * A request to stop an entity after its calls have finished. Its next call starts a new actor.
+   */
+  public record Passivate(ActorRef<?> entity) implements Message {}
+
   private enum Tick implements Message {
     CHECK_IDLE,
     CHECK_PENDING_STOPS,
@@ -158,6 +163,7 @@ public final class KeyedActors<C> {
         .onMessage(Release.class, this::onRelease)
         .onMessage(Suspend.class, this::onSuspend)
         .onMessage(Resume.class, this::onResume)
+        .onMessage(Passivate.class, this::onPassivate)
         .onMessageEquals(Tick.CHECK_SUSPENSIONS, this::pollSuspensions)
         .onMessage(FlushEarlyCalls.class, this::onFlushEarlyCalls)
         .onMessage(Retry.class, this::onRetry)
@@ -438,6 +444,17 @@ public final class KeyedActors<C> {
   private Behavior<Message> onSuspend(Suspend command) {
     suspensions.suspend(command.key(), command.stopped(), instance.nowNanos());
     return pollSuspensions();
+  }
+
+  private Behavior<Message> onPassivate(Passivate command) {
+    KeyActor<C> actor = byRef.get(command.entity());
+    if (actor == null || suspensions.isSuspended(actor.key)) {
+      return Behaviors.same();
+    }
+    ActorRef<Message> self = context.getSelf();
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    var unused = stopped.thenRun(() -> self.tell(new Resume(actor.key)));
+    return onSuspend(new Suspend(actor.key, stopped));
   }
 
   private Behavior<Message> pollSuspensions() {
