@@ -150,8 +150,9 @@ public final class Call<C> implements LimitedCall, Work {
     this.identity = settings.identity();
     this.flow = settings.flow();
     this.route = settings.route();
-    // The ingress counts the bytes of its own clients, so they are not counted again here.
-    this.bytes = route == null ? target.limits().byteLimiter(flow()) : null;
+    // The ingress counts the bytes of its generated routes, so they are not counted again here.
+    boolean counted = route != null && !route.equals(RequestScope.ROUTE);
+    this.bytes = counted ? null : target.limits().byteLimiter(flow());
     this.argument = CallArgument.of(target, message, settings.service().maxPayload(), bytes);
     this.message =
         argument == null ? message : target.operation().withArgument(message, argument.local());

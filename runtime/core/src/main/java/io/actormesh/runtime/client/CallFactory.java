@@ -101,18 +101,21 @@ final class CallFactory<C> {
   private CallSettings resolveSettings(
       Operation<C> operation, CallDefaults source, CallOptions options) {
     CallContext context = source.context() == null ? AmbientContext.current() : source.context();
+    RequestScope request = RequestScope.of(context);
+    // Without a priority from the HTTP client, the operation's priority applies.
+    CallContext prioritySource = request == null || request.hasPriority() ? context : null;
     ServicePolicy service = policy.current();
     OperationPolicy operationPolicy = service.operation(operation.name());
     long now = environment.node().ticker().nowNanos();
     return new CallSettings(
         caller(context, source, options),
-        priority(context, source, options, operationPolicy),
+        priority(prioritySource, source, options, operationPolicy),
         now,
         deadline(now, context, source, options, operationPolicy),
         trace(context, source, options),
         identity(context, options),
-        options.flow(),
-        options.route(),
+        request == null || options.flow() != 0 ? options.flow() : request.flow(),
+        request == null ? options.route() : RequestScope.ROUTE,
         baggage(context, source, options),
         options.session() == null ? source.session() : options.session(),
         earlierAttempts(context, source),
@@ -126,7 +129,7 @@ final class CallFactory<C> {
       return options.caller();
     }
     if (context != null) {
-      return context.service();
+      return context.service().isEmpty() ? context.caller() : context.service();
     }
     return source.owner() == null ? environment.node().name() : source.owner();
   }

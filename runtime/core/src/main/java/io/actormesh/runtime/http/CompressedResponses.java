@@ -42,6 +42,8 @@ public final class CompressedResponses {
     if (!(response.entity() instanceof HttpEntity.Strict body)
         || body.getData().size() < MIN_SIZE
         || !isText(body.getContentType())
+        // A Content-Range header refers to the uncompressed bytes.
+        || response.getHeader("Content-Range").isPresent()
         || response.getHeader("Content-Encoding").isPresent()) {
       return response;
     }

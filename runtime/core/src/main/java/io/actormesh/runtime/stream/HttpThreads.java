@@ -13,7 +13,10 @@ import scala.concurrent.ExecutionContextExecutor;
  */
 public enum HttpThreads {
   /** The dispatcher of the admin port. */
-  ADMIN("actormesh.dispatchers.admin");
+  ADMIN("actormesh.dispatchers.admin"),
+
+  /** The dispatcher of the application's Pekko HTTP routes. */
+  ROUTES("actormesh.dispatchers.routes");
 
   private final String dispatcher;
 

@@ -1,0 +1,65 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
+import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP request for which a Pekko HTTP route is running on the current thread. Calls that the
+ * route makes are treated like the calls of a generated route.
+ *
+ * @param context the context that the calls inherit; its service name is empty
+ * @param hasPriority whether the client set the priority of the context. If false, each call has
+ *     the priority of its operation
+ * @param flow the hash that identifies the client in per-caller limits
+ * @hidden
+ */
+@ApiStatus.Internal
+public record RequestScope(CallContext context, boolean hasPriority, int flow) {
+
+  /** The route label that all of the application's Pekko HTTP routes share. */
+  public static final String ROUTE = "(application)";
+
+  private static final ThreadLocal<@Nullable RequestScope> CURRENT = new ThreadLocal<>();
+
+  /** Returns the current scope if the given context belongs to it, or null otherwise. */
+  static @Nullable RequestScope of(@Nullable CallContext context) {
+    if (context == null || !context.service().isEmpty()) {
+      return null;
+    }
+    RequestScope current = CURRENT.get();
+    return current != null && current.isSameRequest(context) ? current : null;
+  }
+
+  /** Runs a task with this scope and its call context set as current. */
+  public void run(Runnable task) {
+    RequestScope outerScope = CURRENT.get();
+    CallContext outerContext = AmbientContext.enter(context);
+    CURRENT.set(this);
+    try {
+      task.run();
+    } finally {
+      CURRENT.set(outerScope);
+      AmbientContext.leave(outerContext);
+    }
+  }
+
+  /**
+   * Replaces the current scope with this one until the running task returns. Does nothing unless
+   * the thread is running a task of the same request.
+   */
+  public void replaceCurrent() {
+    RequestScope current = of(AmbientContext.current());
+    if (current != null && current.isSameRequest(context)) {
+      CURRENT.set(this);
+      var unused = AmbientContext.enter(context);
+    }
+  }
+
+  /** Compares the trace contexts, because the ingress creates a span ID for every request. */
+  private boolean isSameRequest(CallContext other) {
+    return Objects.equals(context.trace(), other.trace());
+  }
+}
