@@ -1,12 +1,10 @@
 package io.actormesh.runtime.ingress;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Inlet;
@@ -32,7 +30,7 @@ final class BodyCollector
    * The estimated heap overhead of each chunk, in bytes. The overhead dominates memory use if a
    * client sends one byte at a time.
    */
-  private static final int BYTES_PER_CHUNK = 64;
+  static final int BYTES_PER_CHUNK = 64;
 
   private final Inlet<ByteString> in = Inlet.create("BodyCollector.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
@@ -87,7 +85,7 @@ final class BodyCollector
             @Override
             public void onUpstreamFinish() {
               if (rejection != null) {
-                reject(clientDisconnected());
+                reject(BodyProblems.clientDisconnected());
               } else {
                 body.complete(collected.result().toArrayUnsafe());
               }
@@ -96,7 +94,7 @@ final class BodyCollector
 
             @Override
             public void onUpstreamFailure(Throwable failure) {
-              reject(toProblem(failure));
+              reject(BodyProblems.of(failure));
               completeStage();
             }
           });
@@ -110,7 +108,7 @@ final class BodyCollector
 
     @Override
     public void postStop() {
-      reject(clientDisconnected());
+      reject(BodyProblems.clientDisconnected());
     }
 
     @Override
@@ -120,10 +118,7 @@ final class BodyCollector
         return;
       }
       timedOut = true;
-      reject(
-          ProblemDetails.of(
-              FailureCode.BODY_TIMEOUT,
-              "Timed out reading the request body after " + timeout.toMillis() + " ms."));
+      reject(BodyProblems.timedOut(timeout));
       // Allow one more timeout period for discarding the rest of the body, so that the client can
       // receive the response.
       scheduleOnce(this, timeout);
@@ -154,20 +149,6 @@ final class BodyCollector
       if (body.completeExceptionally(new InvalidRequestException(problem))) {
         collected = ByteString.createBuilder();
       }
-    }
-
-    private ProblemDetails toProblem(Throwable failure) {
-      return failure instanceof EntityStreamException malformed
-          ? ProblemDetails.of(
-              FailureCode.BAD_REQUEST, "Invalid HTTP request body: " + malformed.info().summary())
-          : clientDisconnected();
-    }
-
-    private ProblemDetails clientDisconnected() {
-      return ProblemDetails.of(
-              FailureCode.CANCELLED,
-              "The client closed the connection before sending the complete request body.")
-          .beforeCall();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.http.IngressTls;
+import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
@@ -43,6 +44,7 @@ import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.jetbrains.annotations.ApiStatus;
@@ -102,9 +104,20 @@ public final class Ingress {
     this.authorization = authorization;
   }
 
+  /** Starts an ingress that serves only generated routes. */
+  public static CompletionStage<Ingress> start(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      Collection<? extends ExposedService<?>> services,
+      IngressWiring wiring) {
+    return start(system, settings, services, List.of(), wiring);
+  }
+
   /**
    * Starts the ingress.
    *
+   * @param applicationRoutes the application's Pekko HTTP routes, which receive the requests that
+   *     match no route of a service
    * @return a stage that completes when the port is bound, or fails with an exception whose message
    *     contains the address
    * @throws RouteException if the routes of two services conflict
@@ -113,6 +126,7 @@ public final class Ingress {
       ActorSystem<?> system,
       IngressSettings settings,
       Collection<? extends ExposedService<?>> services,
+      List<Route> applicationRoutes,
       IngressWiring wiring) {
     Limiter limiter =
         new ConcurrencyLimiter(
@@ -143,6 +157,17 @@ public final class Ingress {
     WebSocketHandler webSockets =
         new WebSocketHandler(
             settings, streams, messages, completion, streamResponses, wiring.ticker());
+    ApplicationRequestHandler application =
+        applicationRoutes.isEmpty()
+            ? null
+            : new ApplicationRequestHandler(
+                new ApplicationRoutes(
+                    system, applicationRoutes, settings, streams, wiring.ticker()),
+                settings,
+                wiring,
+                limiter,
+                bodies,
+                completion);
     IngressHandler ingress =
         new IngressHandler(
             settings,
@@ -154,7 +179,8 @@ public final class Ingress {
             completion,
             authorization.authorizer(),
             new StreamRequestHandler(
-                routes, streams, bodies, messages, completion, streamResponses, webSockets));
+                routes, streams, bodies, messages, completion, streamResponses, webSockets),
+            application);
     Optional<IngressTls> tls =
         settings
             .listener()
@@ -209,13 +235,17 @@ public final class Ingress {
   /**
    * Validates the security settings against the exposed services. Returns findings for problems
    * such as unreadable files and access rules that match no route.
+   *
+   * @param applicationRoutes whether the node also serves Pekko HTTP routes
    */
   public static List<Finding> check(
-      IngressSecurity security, Collection<? extends ExposedService<?>> services) {
+      IngressSecurity security,
+      Collection<? extends ExposedService<?>> services,
+      boolean applicationRoutes) {
     List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
     List<GuardedRoute> routes = new ArrayList<>();
     services.forEach(service -> service.routes().forEach(route -> routes.add(route.guarded())));
-    findings.addAll(new AccessRules(security).findings(routes));
+    findings.addAll(new AccessRules(security).findings(routes, applicationRoutes));
     return findings;
   }
 

@@ -42,7 +42,7 @@ final class IngressHandler {
    * The header that requests an explanation of how the call would be routed, instead of making the
    * call.
    */
-  private static final String EXPLAIN_HEADER = "X-Mesh-Explain";
+  static final String EXPLAIN_HEADER = "X-Mesh-Explain";
 
   private final IngressWiring wiring;
   private final RouteTable routes;
@@ -60,6 +60,7 @@ final class IngressHandler {
   private final int maxUri;
   private final StreamRequestHandler streams;
   private final ApiDocumentRoutes pages;
+  private final @Nullable ApplicationRequestHandler application;
   private final String caller;
 
   IngressHandler(
@@ -71,7 +72,9 @@ final class IngressHandler {
       RequestMessages messages,
       RequestCompletion completion,
       @Nullable RequestAuthorizer authorizer,
-      StreamRequestHandler streams) {
+      StreamRequestHandler streams,
+      @Nullable ApplicationRequestHandler application) {
+    this.application = application;
     this.wiring = wiring;
     this.routes = routes;
     this.counters = new RouteCounters(routes, wiring.observer());
@@ -115,7 +118,9 @@ final class IngressHandler {
       checkHeaderLimits(head);
       checkUriLength(request);
       if (request.method() == HttpMethods.OPTIONS) {
-        return discardBodyAndRespond(exchange, completion.options(exchange, routes));
+        return application != null && isApplicationOptions(request)
+            ? callApplication(exchange, application, null)
+            : discardBodyAndRespond(exchange, completion.options(exchange, routes));
       }
       StaticPage page = pages.find(request);
       if (page != null) {
@@ -123,7 +128,16 @@ final class IngressHandler {
       }
       // Route and authorize before reading the body, so that the client does not upload a body for
       // a request that is rejected.
-      RouteMatch match = route(exchange);
+      RouteMatch match;
+      try {
+        match = route(exchange);
+      } catch (InvalidRequestException unmatched) {
+        int status = unmatched.problem().status();
+        if (application == null || (status != 404 && status != 405)) {
+          throw unmatched;
+        }
+        return callApplication(exchange, application, status == 405 ? unmatched : null);
+      }
       CompletionStage<?> pending =
           authorizer == null ? null : authorizer.authorize(exchange, match.route());
       return pending == null
@@ -134,6 +148,28 @@ final class IngressHandler {
     } catch (Throwable failure) {
       return reject(exchange, failure);
     }
+  }
+
+  /**
+   * Returns whether an OPTIONS request refers neither to the server as a whole nor to the path of a
+   * generated route.
+   */
+  private boolean isApplicationOptions(HttpRequest request) {
+    String path = request.getUri().getPathString();
+    return path.length() > 1 && routes.allow(path).isEmpty();
+  }
+
+  private CompletionStage<HttpResponse> callApplication(
+      RequestExchange exchange,
+      ApplicationRequestHandler handler,
+      @Nullable InvalidRequestException methodNotAllowed) {
+    handler.begin(exchange);
+    CompletionStage<?> pending = authorizer == null ? null : authorizer.authorizeByPath(exchange);
+    return pending == null
+        ? handler.handle(exchange, methodNotAllowed)
+        : pending
+            .thenCompose(ignored -> handler.handle(exchange, methodNotAllowed))
+            .exceptionallyCompose(failure -> reject(exchange, failure));
   }
 
   private void checkParsed(@Nullable RejectedRequest rejected) {

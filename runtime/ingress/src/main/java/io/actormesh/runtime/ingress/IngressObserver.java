@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
@@ -25,6 +26,9 @@ public interface IngressObserver {
 
   /** The route label for requests that are rejected by the concurrency limit. */
   String REJECTED = "(refused)";
+
+  /** The route label for all requests that are passed to the application's Pekko HTTP routes. */
+  String APPLICATION = RequestScope.ROUTE;
 
   /** An observer that records nothing. */
   IngressObserver NONE = route -> RouteObserver.NONE;

@@ -8,6 +8,7 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.Limiter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves the last quarter of the concurrency limit for requests that are not sheddable. A
@@ -39,7 +40,11 @@ final class PriorityReserve {
    */
   void rejectIfSheddable(Route<?> route, CallOptions options) {
     String service = route.contract().name();
-    Priority priority = gateway.priority(service, route.operation().name(), options);
+    rejectIfSheddable(gateway.priority(service, route.operation().name(), options));
+  }
+
+  /** Rejects the request if the given priority is sheddable. */
+  void rejectIfSheddable(@Nullable Priority priority) {
     if (priority == Priority.SHEDDABLE) {
       throw new InvalidRequestException(
           ProblemDetails.of(

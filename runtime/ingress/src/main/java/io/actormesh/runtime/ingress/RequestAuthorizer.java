@@ -7,6 +7,7 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RequestCredentials;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestAuthorizer {
 
   private final Authenticator authenticator;
+  private final AccessRules rules;
   private final BrowserTokens browserTokens;
   private final IngressObserver observer;
   private final IdentityHashMap<Route<?>, RouteAccess> access = new IdentityHashMap<>();
@@ -36,7 +38,7 @@ final class RequestAuthorizer {
       IngressSecurity security,
       RouteTable routes,
       IngressObserver observer) {
-    AccessRules rules = new AccessRules(security);
+    this.rules = new AccessRules(security);
     this.browserTokens = new BrowserTokens(security);
     this.authenticator = authenticator;
     this.observer = observer;
@@ -51,7 +53,19 @@ final class RequestAuthorizer {
    * @throws InvalidRequestException if the request is rejected immediately
    */
   @Nullable CompletionStage<?> authorize(RequestExchange exchange, Route<?> route) {
-    AuthenticationResult result = authenticate(exchange, route);
+    return authorize(exchange, route, authenticate(exchange, route));
+  }
+
+  /**
+   * Authenticates and authorizes a request to the application's Pekko HTTP routes, like {@link
+   * #authorize(RequestExchange, Route)}. Only credentials in headers are accepted.
+   */
+  @Nullable CompletionStage<?> authorizeByPath(RequestExchange exchange) {
+    return authorize(exchange, null, authenticator.check(extractCredentials(exchange.request)));
+  }
+
+  private @Nullable CompletionStage<?> authorize(
+      RequestExchange exchange, @Nullable Route<?> route, AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
           .result()
@@ -75,7 +89,8 @@ final class RequestAuthorizer {
         : byHeaders;
   }
 
-  private void handleResult(RequestExchange exchange, Route<?> route, AuthenticationResult result) {
+  private void handleResult(
+      RequestExchange exchange, @Nullable Route<?> route, AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Identified known) {
       checkAccess(exchange, route, known.caller());
     } else if (result instanceof AuthenticationResult.Rejected rejected) {
@@ -85,15 +100,19 @@ final class RequestAuthorizer {
     }
   }
 
-  private void checkAccess(RequestExchange exchange, Route<?> route, AuthenticatedCaller caller) {
+  private void checkAccess(
+      RequestExchange exchange, @Nullable Route<?> route, AuthenticatedCaller caller) {
     if (caller.authenticated()) {
       exchange.identity = caller.identity();
+      exchange.caller = caller;
     }
-    RouteAccess rules = access.get(route);
-    if (rules == null || !rules.allows(caller)) {
+    RouteAccess applicable =
+        route == null ? rules.of(GuardedRequest.of(exchange.request)) : access.get(route);
+    if (applicable == null || !applicable.allows(caller)) {
       boolean couldAuthenticate = !authenticator.challenges().isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;
-      if (missing && route.isStreaming() && browserTokens.hasCrossSiteCookie(exchange.request)) {
+      boolean streaming = route != null && route.isStreaming();
+      if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
         throw reject(exchange, CredentialRejection.CROSS_SITE);
       }
       throw reject(exchange, missing ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN);

@@ -47,7 +47,7 @@ public final class RequestBody {
    * The size in bytes up to which a body is not charged to the memory budget. The concurrency limit
    * already bounds the total memory of such small bodies.
    */
-  private static final int UNCOUNTED_BYTES = 1024;
+  static final int UNCOUNTED_BYTES = 1024;
 
   private static final Set<String> STREAM_SUBTYPES = Set.of("x-ndjson", "ndjson", "jsonl");
 
@@ -150,7 +150,7 @@ public final class RequestBody {
     return decompressed;
   }
 
-  private BodyReservation reservation(RequestExchange exchange) {
+  BodyReservation reservation(RequestExchange exchange) {
     BodyReservation reservation = exchange.bodyMemory;
     if (reservation == null) {
       reservation = new BodyReservation(budget, exchange.head);
@@ -276,7 +276,7 @@ public final class RequestBody {
   }
 
   /** Returns the maximum number of bytes to discard, which is at least the size of one chunk. */
-  private long maxDiscardedBytes() {
+  long maxDiscardedBytes() {
     return Math.max(DISCARD_FACTOR * settings.requests().maxBody(), MAX_CHUNK_BYTES);
   }
 

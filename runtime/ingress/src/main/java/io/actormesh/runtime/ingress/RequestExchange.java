@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.route.Route;
 import java.net.InetAddress;
@@ -57,6 +58,9 @@ public final class RequestExchange {
   /** The request's message if a response header is computed from it; otherwise null. */
   @Nullable Object message;
 
+  /** Whether the request is passed to the application's Pekko HTTP routes. */
+  boolean applicationRoute;
+
   /** The observer that records the request's metrics, or null until the route is known. */
   public @Nullable RouteObserver routeObserver;
 
@@ -77,6 +81,9 @@ public final class RequestExchange {
 
   /** The authenticated identity, or null if the client is anonymous. */
   @Nullable String identity;
+
+  /** The authenticated caller with its roles and scopes, or null if the client is anonymous. */
+  @Nullable AuthenticatedCaller caller;
 
   /**
    * A response that replaces the error response, such as an error event for an {@code EventSource},

@@ -52,6 +52,11 @@ final class RequestRecord {
     this.timeMillis = timeMillis;
   }
 
+  /** Returns the span of the request, or null if the request is not sampled. */
+  @Nullable MeshSpan span() {
+    return span;
+  }
+
   /** Wraps the observer so that stream events are also added to this record. */
   RouteObserver wrap(RouteObserver delegate) {
     return new RecordedRoute(delegate, this);
@@ -74,9 +79,11 @@ final class RequestRecord {
   /** Records the response. A streaming response may still be open at this point. */
   synchronized void onResponse(HttpResponse response, long nanos) {
     status = response.status().intValue();
-    // A streaming response has no content length, so leave its byte count unchanged. Its bytes are
-    // counted as they are sent, and sending may already have started.
-    response.entity().getContentLengthOption().ifPresent(length -> bytesOut = length);
+    // The bytes of a streaming response are counted as they are sent, and sending may already have
+    // started, so leave its byte count unchanged.
+    if (response.entity().isStrict() || (openStreams == 0 && streamEnd == null)) {
+      response.entity().getContentLengthOption().ifPresent(length -> bytesOut = length);
+    }
     responseNanos = nanos;
     responded = true;
     finishIfComplete(nanos);
@@ -154,7 +161,14 @@ final class RequestRecord {
         line.method(),
         line.path(),
         line.query(),
-        exchange.route == null ? null : exchange.route.label());
+        routeLabel());
+  }
+
+  private @Nullable String routeLabel() {
+    if (exchange.route != null) {
+      return exchange.route.label();
+    }
+    return exchange.applicationRoute ? IngressObserver.APPLICATION : null;
   }
 
   private AccessLogRecord.Called callFields() {
@@ -188,6 +202,8 @@ final class RequestRecord {
     } else if (failure != null) {
       // A client error does not mark a server span as failed.
       activeSpan.set(SpanAttributes.ERROR_TYPE, failure.code().code());
+    } else if (status >= 500) {
+      activeSpan.fail(Integer.toString(status), "the route responded with a server error");
     }
     if (streamEnd != null) {
       activeSpan.set(SpanAttributes.STREAM_END, streamEnd.label());

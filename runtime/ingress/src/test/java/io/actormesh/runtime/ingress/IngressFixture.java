@@ -30,6 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.server.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,15 @@ public final class IngressFixture implements AutoCloseable {
   public IngressFixture(
       IngressSettings settings, ExposedService<?> service, @Nullable RequestRecords records)
       throws Exception {
+    this(settings, service, records, List.of());
+  }
+
+  IngressFixture(
+      IngressSettings settings,
+      ExposedService<?> service,
+      @Nullable RequestRecords records,
+      List<Route> applicationRoutes)
+      throws Exception {
     wiring =
         new IngressWiring(
             loops,
@@ -77,7 +87,7 @@ public final class IngressFixture implements AutoCloseable {
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),
             records);
     ingress =
-        Ingress.start(system, settings, List.of(service), wiring)
+        Ingress.start(system, settings, List.of(service), applicationRoutes, wiring)
             .toCompletableFuture()
             .get(20, SECONDS);
   }

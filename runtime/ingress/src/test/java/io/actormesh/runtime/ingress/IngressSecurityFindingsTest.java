@@ -46,7 +46,8 @@ class IngressSecurityFindingsTest {
                         + routes
                         + " } ], auth.api-keys.file = \"/no/such/file\"")
                 .security(),
-            List.of(Shop.EXPOSED));
+            List.of(Shop.EXPOSED),
+            false);
     assertThat(findings)
         .extracting(Finding::problem)
         .anyMatch(problem -> problem.contains("/no/such/file"))

@@ -5,6 +5,7 @@ import io.actormesh.runtime.config.IngressSecurity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Evaluates the access rules for routes. Immutable. */
 public final class AccessRules {
@@ -14,6 +15,16 @@ public final class AccessRules {
 
     boolean appliesTo(GuardedRoute route) {
       return routes.stream().anyMatch(pattern -> pattern.matches(route));
+    }
+
+    boolean appliesTo(GuardedRequest request) {
+      // Only a deny rule also matches the normalized path, so that normalization never grants
+      // access.
+      return routes.stream()
+          .anyMatch(
+              pattern ->
+                  pattern.matches(request.method(), request.path())
+                      || (!allow && pattern.matches(request.method(), request.normalizedPath())));
     }
   }
 
@@ -40,12 +51,16 @@ public final class AccessRules {
   /**
    * Returns a finding for each route pattern that matches none of the routes. Such a pattern has no
    * effect and is probably a typo.
+   *
+   * @param applicationRoutes whether the node serves Pekko HTTP routes. Their paths are unknown, so
+   *     any path pattern may match them
    */
-  public List<Finding> findings(Collection<GuardedRoute> routes) {
+  public List<Finding> findings(Collection<GuardedRoute> routes, boolean applicationRoutes) {
     List<Finding> findings = new ArrayList<>();
     for (Rule rule : rules) {
       for (RoutePattern pattern : rule.routes()) {
-        if (routes.stream().noneMatch(pattern::matches)) {
+        boolean unverifiable = applicationRoutes && pattern.mayMatchRequests();
+        if (!unverifiable && routes.stream().noneMatch(pattern::matches)) {
           findings.add(
               Finding.error(
                   rule.path(),
@@ -63,9 +78,18 @@ public final class AccessRules {
    * route and cache it.
    */
   public RouteAccess of(GuardedRoute route) {
+    return matching(rule -> rule.appliesTo(route));
+  }
+
+  /** Returns the access rules that apply to a request to the application's Pekko HTTP routes. */
+  public RouteAccess of(GuardedRequest request) {
+    return matching(rule -> rule.appliesTo(request));
+  }
+
+  private RouteAccess matching(Predicate<Rule> applies) {
     List<RouteAccess.Step> steps =
         rules.stream()
-            .filter(rule -> rule.appliesTo(route))
+            .filter(applies)
             .map(rule -> new RouteAccess.Step(rule.allow(), rule.callers()))
             .toList();
     return new RouteAccess(steps, allowByDefault, authenticationRequired);

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -9,19 +10,51 @@ import java.util.stream.Collectors;
  * /orders/*}, {@code /orders/*} (any method) or {@code service/operation}, where {@code *} matches
  * any text.
  */
-record RoutePattern(String text, Pattern method, Pattern target, boolean byPath) {
+record RoutePattern(String text, Pattern method, Pattern target, PathGlob path, boolean byPath) {
+
+  private static final List<String> METHODS =
+      List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "CONNECT");
 
   static RoutePattern of(String text) {
     int space = text.indexOf(' ');
     String method = space < 0 ? "*" : text.substring(0, space);
     String target = text.substring(space + 1).strip();
     boolean byPath = space >= 0 || target.startsWith("/");
-    return new RoutePattern(text, glob(method), glob(target), byPath);
+    return new RoutePattern(text, glob(method), glob(target), new PathGlob(target), byPath);
   }
 
   boolean matches(GuardedRoute route) {
     String name = byPath ? route.template() : route.service() + "/" + route.operation();
     return method.matcher(route.method()).matches() && target.matcher(name).matches();
+  }
+
+  /**
+   * Returns whether this pattern matches a request to the application's Pekko HTTP routes. A
+   * pattern for GET also matches HEAD, because GET routes serve HEAD requests.
+   */
+  boolean matches(String requestMethod, String requestPath) {
+    if (!byPath) {
+      return matchesEveryOperation();
+    }
+    boolean methodMatches =
+        method.matcher(requestMethod).matches()
+            || (requestMethod.equals("HEAD") && method.matcher("GET").matches());
+    return methodMatches && path.matches(requestPath);
+  }
+
+  /** Returns whether this pattern can match a request to the application's Pekko HTTP routes. */
+  boolean mayMatchRequests() {
+    if (!byPath) {
+      return matchesEveryOperation();
+    }
+    String pathText = text.substring(text.indexOf(' ') + 1).strip();
+    return (pathText.startsWith("/") || pathText.startsWith("*"))
+        && METHODS.stream().anyMatch(name -> method.matcher(name).matches());
+  }
+
+  /** Returns whether the pattern has only wildcards for both the service and the operation. */
+  private boolean matchesEveryOperation() {
+    return target.matcher("/").matches();
   }
 
   private static Pattern glob(String text) {

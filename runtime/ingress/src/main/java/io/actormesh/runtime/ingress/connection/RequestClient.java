@@ -4,6 +4,7 @@ import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client of one request. If the client disconnects or cancels the request, this class abandons
@@ -19,6 +20,11 @@ public final class RequestClient {
   private final BufferAccount buffers;
   private boolean disconnected;
 
+  /** Written on the event loop before the request is passed to the handler. */
+  private @Nullable String contentType;
+
+  private volatile boolean timeoutDisabled;
+
   public RequestClient(BufferAccount buffers) {
     this.buffers = buffers;
   }
@@ -26,6 +32,27 @@ public final class RequestClient {
   /** Returns the account that tracks the buffer memory of the client's connection. */
   public BufferAccount buffers() {
     return buffers;
+  }
+
+  /**
+   * Returns the {@code Content-Type} header as the client sent it, or null if there is none. The
+   * content type of the request entity lacks the parameters, such as a multipart boundary.
+   */
+  public @Nullable String contentType() {
+    return contentType;
+  }
+
+  public void setContentType(@Nullable String header) {
+    contentType = header;
+  }
+
+  /** Disables the server's request timeout, because the handler enforces a timeout itself. */
+  public void disableTimeout() {
+    timeoutDisabled = true;
+  }
+
+  public boolean isTimeoutDisabled() {
+    return timeoutDisabled;
   }
 
   /**

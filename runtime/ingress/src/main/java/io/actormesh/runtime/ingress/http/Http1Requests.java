@@ -248,11 +248,12 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     head = null;
     closing |= !HttpUtil.isKeepAlive(request);
     ResponseWriter response = newResponseWriter(request);
+    String contentType = request.headers().get(HttpHeaderNames.CONTENT_TYPE);
+    response.requestClient().setContentType(contentType);
     try {
       var entity =
           bodyReader.entity(
-              reader.contentType(
-                  request.headers().get(HttpHeaderNames.CONTENT_TYPE), bodyReader.isAbsent()),
+              reader.contentType(contentType, bodyReader.isAbsent()),
               HttpUtil.getContentLength(request, -1L));
       response.handle(reader.read(request, entity, response.requestClient()));
     } catch (RejectedRequestException e) {

@@ -107,10 +107,12 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     if (body.isEnded() && earlyBodyBytes > 0) {
       returnWindow(earlyBodyBytes);
     }
+    String contentType = toStringOrNull(request.get("content-type"));
+    writer.requestClient().setContentType(contentType);
     try {
       var entity =
           body.entity(
-              reader.contentType(toStringOrNull(request.get("content-type")), body.isAbsent()),
+              reader.contentType(contentType, body.isAbsent()),
               request.getLong("content-length", -1L));
       writer.handle(reader.read(request, entity, writer.requestClient()));
     } catch (RejectedRequestException rejected) {

@@ -123,6 +123,9 @@ final class ResponseWriter {
     requestClient.onDisconnect();
     if (stream != null) {
       stream.cancel();
+      stream = null;
+      // An HTTP/2 connection outlives a reset stream, and must become idle again.
+      markRequestEnded(0);
     }
     releaseRetained();
   }
@@ -133,6 +136,9 @@ final class ResponseWriter {
   }
 
   private void onTimeout() {
+    if (requestClient.isTimeoutDisabled()) {
+      return;
+    }
     String detail = "The request timed out after " + server.timeout().toMillis() + " ms.";
     write(
         Responses.problem(
@@ -207,6 +213,9 @@ final class ResponseWriter {
   }
 
   private void finishStream(@Nullable Throwable failure) {
+    if (stream == null) {
+      return;
+    }
     stream = null;
     releaseRetained();
     markRequestEnded(0);

@@ -34,6 +34,7 @@ public final class OpenStreams {
   private final ConcurrencyLimiter limiter;
   private final Set<OpenStream> streams = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
+  private final CompletableFuture<Done> abortStarted = new CompletableFuture<>();
   private volatile boolean aborting;
 
   public OpenStreams(int limit) {
@@ -46,13 +47,7 @@ public final class OpenStreams {
    * @throws InvalidRequestException if the limit of open streams is reached
    */
   OpenStream open(RequestExchange exchange) {
-    if (limiter.tryAcquire(Work.ONE, 0) instanceof Refused rejected) {
-      throw new InvalidRequestException(
-          ProblemDetails.of(
-                  FailureCode.STREAM_LIMIT,
-                  "The limit of " + rejected.value() + " open streams has been reached.")
-              .withLimit(LIMIT, rejected.value()));
-    }
+    acquire();
     RouteObserver observer =
         exchange.routeObserver == null ? RouteObserver.NONE : exchange.routeObserver;
     OpenStream stream =
@@ -70,6 +65,27 @@ public final class OpenStreams {
     return stream;
   }
 
+  /**
+   * Acquires a permit for a stream that this class counts but does not abort. The caller must call
+   * {@link #release} when the stream ends.
+   *
+   * @throws InvalidRequestException if the limit of open streams is reached
+   */
+  public void acquire() {
+    if (limiter.tryAcquire(Work.ONE, 0) instanceof Refused rejected) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+                  FailureCode.STREAM_LIMIT,
+                  "The limit of " + rejected.value() + " open streams has been reached.")
+              .withLimit(LIMIT, rejected.value()));
+    }
+  }
+
+  /** Registers an action to run when a drain aborts the open streams. */
+  public void onAbort(Runnable action) {
+    var unused = abortStarted.thenRun(action);
+  }
+
   int count() {
     return limiter.inFlight();
   }
@@ -80,6 +96,7 @@ public final class OpenStreams {
    */
   void abortAll() {
     aborting = true;
+    abortStarted.complete(Done.getInstance());
     streams.forEach(stream -> stream.abort(StreamEnd.DRAINED, drainingProblem()));
     if (count() == 0) {
       drained.complete(Done.getInstance());
@@ -96,6 +113,11 @@ public final class OpenStreams {
 
   void onStreamEnded(OpenStream stream) {
     streams.remove(stream);
+    release();
+  }
+
+  /** Releases the permit of a stream. */
+  public void release() {
     limiter.release(Work.ONE, Outcome.UNUSED, 0, 0);
     if (count() == 0 && aborting) {
       drained.complete(Done.getInstance());

@@ -1,0 +1,179 @@
+package io.actormesh.runtime.ingress.application;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.RequestExchange;
+import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.connection.UnreadResponse;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.stream.OpenStreams;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.FlowShape;
+import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.Outlet;
+import org.apache.pekko.stream.stage.AbstractInOutHandler;
+import org.apache.pekko.stream.stage.GraphStage;
+import org.apache.pekko.stream.stage.GraphStageLogic;
+import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * The stage through which a streamed response body passes. It counts the body as an open stream,
+ * checks its declared length, and aborts it if the client reads too slowly.
+ */
+final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
+    implements UnreadResponse {
+
+  private final Inlet<ByteString> in = Inlet.create("Download.in");
+  private final Outlet<ByteString> out = Outlet.create("Download.out");
+  private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private final RouteObserver observer;
+  private final RequestClient client;
+  private final OpenStreams streams;
+  private final OptionalLong length;
+  private final TransferAllowance allowance;
+  private final Runnable onAbandoned;
+
+  private Download(
+      RequestExchange exchange,
+      OpenStreams streams,
+      OptionalLong length,
+      TransferAllowance allowance,
+      Runnable onAbandoned) {
+    this.observer = requireNonNull(exchange.routeObserver);
+    this.client = exchange.request.getAttribute(RequestClient.KEY).orElseThrow();
+    this.streams = streams;
+    this.length = length;
+    this.allowance = allowance;
+    this.onAbandoned = onAbandoned;
+  }
+
+  /**
+   * Opens the stream of a response. The stage must be materialized at most once.
+   *
+   * @param length the declared length of the body, if any
+   * @param onAbandoned runs if the client disconnects before the server reads the body
+   * @throws io.actormesh.runtime.ingress.problem.InvalidRequestException if the limit of open
+   *     streams is reached
+   */
+  static Download open(
+      RequestExchange exchange,
+      OpenStreams streams,
+      OptionalLong length,
+      TransferAllowance allowance,
+      Runnable onAbandoned) {
+    Download download = new Download(exchange, streams, length, allowance, onAbandoned);
+    streams.acquire();
+    download.observer.streamBegin();
+    download.client.awaitReader(download);
+    return download;
+  }
+
+  @Override
+  public void abandon() {
+    end(StreamEnd.CANCELLED);
+    onAbandoned.run();
+  }
+
+  private void end(StreamEnd outcome) {
+    if (ended.compareAndSet(false, true)) {
+      streams.release();
+      observer.streamEnd(outcome);
+    }
+  }
+
+  @Override
+  public FlowShape<ByteString, ByteString> shape() {
+    return shape;
+  }
+
+  @Override
+  public GraphStageLogic createLogic(Attributes attributes) {
+    client.onClaimed(this);
+    return new Logic();
+  }
+
+  private final class Logic extends TimerGraphStageLogic {
+
+    private long sent;
+
+    Logic() {
+      super(shape);
+      setHandlers(
+          in,
+          out,
+          new AbstractInOutHandler() {
+            @Override
+            public void onPull() {
+              if (sent > 0) {
+                cancelTimer(out);
+                allowance.stopWaiting();
+              }
+              pull(in);
+            }
+
+            @Override
+            public void onPush() {
+              send(grab(in));
+            }
+
+            @Override
+            public void onUpstreamFinish() {
+              if (sent < length.orElse(0)) {
+                failStage(wrongLength("shorter"));
+              } else {
+                end(StreamEnd.COMPLETED);
+                completeStage();
+              }
+            }
+
+            @Override
+            public void onDownstreamFinish(Throwable cause) {
+              // A client may disconnect as soon as it has received the declared length.
+              end(sent == length.orElse(-1) ? StreamEnd.COMPLETED : StreamEnd.CANCELLED);
+              cancelStage(cause);
+            }
+          });
+    }
+
+    private void send(ByteString chunk) {
+      if (chunk.isEmpty()) {
+        pull(in);
+      } else if (sent + chunk.size() > length.orElse(Long.MAX_VALUE)) {
+        // An HTTP/1.1 client would read the excess bytes as the next response.
+        failStage(wrongLength("longer"));
+      } else {
+        sent += chunk.size();
+        observer.streamBytes(chunk.size());
+        allowance.add(chunk.size());
+        scheduleOnce(out, allowance.startWaiting());
+        push(out, chunk);
+      }
+    }
+
+    private IllegalStateException wrongLength(String comparison) {
+      return new IllegalStateException(
+          "The response body is "
+              + comparison
+              + " than its declared length of "
+              + length.orElse(0)
+              + " bytes");
+    }
+
+    @Override
+    public void onTimer(Object key) {
+      end(StreamEnd.STALLED);
+      failStage(new TruncatedResponseException());
+    }
+
+    @Override
+    public void postStop() {
+      end(StreamEnd.FAILED);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.actormesh.runtime.ingress.application;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.IngressSettings;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The dependencies that all requests to the application's routes share.
+ *
+ * @param dispatcher the threads that run the routes, which the application may block
+ */
+record RouteEnvironment(
+    ActorSystem<?> system,
+    Executor dispatcher,
+    IngressSettings settings,
+    Ticker ticker,
+    RouteResponses responses,
+    RouteFailures failures) {}
