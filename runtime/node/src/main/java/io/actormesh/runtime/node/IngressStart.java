@@ -44,7 +44,12 @@ final class IngressStart {
             service -> plan.policies().of(service).current().traffic().session(),
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.ticker()));
-    return Ingress.start(node.system(), settings(plan), plan.exposed(), wiring)
+    return Ingress.start(
+            node.system(),
+            settings(plan),
+            plan.exposed(),
+            NodeRouteContext.createRoutes(node),
+            wiring)
         .thenApply(
             ingress -> {
               ingress.memoryBudgets().forEach(node.metrics()::addMemoryBudget);

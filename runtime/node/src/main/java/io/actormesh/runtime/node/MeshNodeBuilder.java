@@ -14,6 +14,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -30,6 +31,7 @@ public final class MeshNodeBuilder {
 
   private final List<Hosting<?>> hostings = new ArrayList<>();
   private final List<ExposedService<?>> exposed = new ArrayList<>();
+  private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
   private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
   private final ApplicationConfig application = new ApplicationConfig();
@@ -166,6 +168,21 @@ public final class MeshNodeBuilder {
   }
 
   /**
+   * Serves the application's own Pekko HTTP routes on the ingress port, under the ingress's
+   * authentication, access rules and limits. They receive the requests that match no route of an
+   * exposed service. If this method is called more than once, the routes are tried in that order.
+   *
+   * <pre>{@code
+   * .routes(context -> path("ping", () -> complete("pong")))
+   * }</pre>
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder routes(HttpRoutes routes) {
+    httpRoutes.add(Objects.requireNonNull(routes, "routes"));
+    return this;
+  }
+
+  /**
    * Sets the application's {@link OpenTelemetry} instance as the source of the node's spans. That
    * instance controls sampling and export, and the {@code actormesh.tracing} settings are ignored.
    * The application is responsible for closing the instance after the node has terminated.
@@ -252,7 +269,14 @@ public final class MeshNodeBuilder {
       Externals.allowHostHeader();
       NodePlan plan =
           NodePlan.of(
-              application, environment, hostings, readTypes, exposed, checks, openTelemetry);
+              application,
+              environment,
+              hostings,
+              readTypes,
+              exposed,
+              httpRoutes,
+              checks,
+              openTelemetry);
       return NodeStart.start(plan, new StartedParts(observer));
     } finally {
       // Preloading is no longer useful, because the synchronous part of startup has either

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     the settings
  * @param hostings the services that this node hosts: those that the application declares and the
  *     settings do not exclude
+ * @param httpRoutes the factories of the application's Pekko HTTP routes
  * @param checks the health checks, by service name and check name
  * @param state the persistence configuration of the node's entities
  * @hidden
@@ -53,6 +54,7 @@ public record NodePlan(
     ConfiguredPolicies policies,
     List<Hosting<?>> hostings,
     List<ExposedService<?>> exposed,
+    List<HttpRoutes> httpRoutes,
     Map<String, Map<String, HealthCheck>> checks,
     StoredState state,
     List<Finding> warnings,
@@ -64,6 +66,7 @@ public record NodePlan(
       List<Hosting<?>> declared,
       Map<String, List<Class<?>>> readTypes,
       List<ExposedService<?>> exposed,
+      List<HttpRoutes> httpRoutes,
       Map<String, Map<String, HealthCheck>> checks,
       @Nullable OpenTelemetry openTelemetry) {
     Config rawConfig =
@@ -99,7 +102,10 @@ public record NodePlan(
     findings.addAll(ServicePublication.check(settings, application, exposed));
     findings.addAll(SettingsCheck.check(settings, deadlines(contracts.values(), policies)));
     if (settings.ingress().port().isPresent()) {
-      findings.addAll(Ingress.check(settings.ingress().security(), exposed));
+      findings.addAll(Ingress.check(settings.ingress().security(), exposed, !httpRoutes.isEmpty()));
+    }
+    if (!httpRoutes.isEmpty()) {
+      HttpRoutesFindings.check(settings, application, findings);
     }
     if (settings.tracing().enabled() && openTelemetry == null) {
       VersionCheck.checkTracingLibraries(NodePlan.class.getClassLoader())
@@ -110,7 +116,7 @@ public record NodePlan(
         settings,
         application,
         names(declared),
-        !exposed.isEmpty(),
+        !exposed.isEmpty() || !httpRoutes.isEmpty(),
         InstantSource.system(),
         findings);
     List<Hosting<?>> hostings =
@@ -125,6 +131,7 @@ public record NodePlan(
         policies,
         hostings,
         List.copyOf(exposed),
+        List.copyOf(httpRoutes),
         checks,
         state,
         findings.warnings(),

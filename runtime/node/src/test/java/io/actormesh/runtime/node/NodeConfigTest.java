@@ -21,7 +21,8 @@ class NodeConfigTest {
     ApplicationConfig application = new ApplicationConfig();
     application.add(ConfigFactory.parseString(settings));
     NodePlan plan =
-        NodePlan.of(application, Map.of(), List.of(), Map.of(), List.of(), Map.of(), null);
+        NodePlan.of(
+            application, Map.of(), List.of(), Map.of(), List.of(), List.of(), Map.of(), null);
     return new NodeConfig(plan).system().getBoolean(FLIGHT_RECORDER);
   }
 }

@@ -68,7 +68,14 @@ class WarmUpTest {
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
         NodePlan.of(
-            new ApplicationConfig(), freePorts, List.of(), Map.of(), List.of(), Map.of(), null);
+            new ApplicationConfig(),
+            freePorts,
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            null);
     try {
       WarmUp.Node plain = new NodeParts(plan, started).warmUp();
       WarmUp.Node keyed =
@@ -97,7 +104,14 @@ class WarmUpTest {
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
         NodePlan.of(
-            new ApplicationConfig(), freePorts, List.of(), Map.of(), List.of(), Map.of(), null);
+            new ApplicationConfig(),
+            freePorts,
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            null);
     try {
       WarmUp.start(
               new NodeParts(plan, started).warmUp(),
@@ -123,7 +137,14 @@ class WarmUpTest {
     StartedParts started = new StartedParts(part -> {});
     NodePlan plan =
         NodePlan.of(
-            new ApplicationConfig(), freePorts, List.of(), Map.of(), List.of(), Map.of(), null);
+            new ApplicationConfig(),
+            freePorts,
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            null);
     try {
       WarmUp warmUp =
           WarmUp.start(
