@@ -28,6 +28,7 @@ record ClassField(Field field, @Nullable Method getter, @Nullable Method setter)
           0,
           Stream.of(current.getDeclaredFields())
               .filter(ClassField::holdsState)
+              .filter(field -> !isOverridden(field, fields))
               .map(field -> of(type, field))
               .toList());
     }
@@ -38,6 +39,16 @@ record ClassField(Field field, @Nullable Method getter, @Nullable Method setter)
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
         && !field.isSynthetic()
         && !field.getName().contains("$");
+  }
+
+  /**
+   * Returns whether a subclass overrides the field's Kotlin property. Both classes then have a
+   * field, but the getter reads only that of the subclass.
+   */
+  private static boolean isOverridden(Field field, List<ClassField> subclassFields) {
+    return subclassFields.stream().anyMatch(each -> each.name().equals(field.getName()))
+        && PlainClasses.isKotlin(field.getDeclaringClass())
+        && of(field.getDeclaringClass(), field).getter() != null;
   }
 
   private static ClassField of(Class<?> type, Field field) {
@@ -59,19 +70,34 @@ record ClassField(Field field, @Nullable Method getter, @Nullable Method setter)
           Stream.of(current.getDeclaredMethods())
               .filter(
                   method ->
-                      names.contains(method.getName())
+                      names.contains(sourceName(method))
                           && Arrays.equals(method.getParameterTypes(), parameters))
               .filter(
                   method ->
                       (method.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0
                           && !method.isBridge())
               .filter(method -> parameters.length > 0 || method.getReturnType() != void.class)
-              .min(Comparator.comparing(method -> names.indexOf(method.getName())));
+              .min(Comparator.comparing(method -> names.indexOf(sourceName(method))));
       if (found.isPresent()) {
         return found.get();
       }
     }
     return null;
+  }
+
+  /**
+   * Returns a method's name without the suffix that Kotlin appends for a value class or an internal
+   * property.
+   */
+  private static String sourceName(Method method) {
+    return method.getName().replaceFirst("[-$].*", "");
+  }
+
+  /** Returns the Kotlin value class that the compiler has replaced with the field's type. */
+  Optional<Class<?>> inlinedValueClass() {
+    return KotlinClass.propertyOf(field)
+        .<Class<?>>map(KotlinVariable::valueClass)
+        .filter(valueClass -> valueClass != field.getType());
   }
 
   String name() {

@@ -31,16 +31,22 @@ final class ClassInstantiator {
 
   private final int fieldCount;
   private final int[] argumentFields;
+  private final @Nullable KotlinArguments kotlin;
   private final MethodHandle creator; // (Object[] arguments) -> Object
   private final List<Assignment> assignments = new ArrayList<>();
 
   ClassInstantiator(Creator found, List<ClassField> fields) throws ReflectiveOperationException {
     this.fieldCount = fields.size();
     this.argumentFields = found.fields().stream().mapToInt(Integer::intValue).toArray();
+    this.kotlin =
+        PlainClasses.isKotlin(found.executable().getDeclaringClass())
+            ? new KotlinArguments(found, fields)
+            : null;
+    int arity = kotlin == null ? argumentFields.length : kotlin.count();
     this.creator =
-        handleOf(found.executable())
-            .asType(MethodType.genericMethodType(argumentFields.length))
-            .asSpreader(Object[].class, argumentFields.length);
+        handleOf(kotlin == null ? found.executable() : kotlin.executable())
+            .asType(MethodType.genericMethodType(arity))
+            .asSpreader(Object[].class, arity);
     for (int i = 0; i < fields.size(); i++) {
       if (!found.fields().contains(i)) {
         assignments.add(assignmentOf(i, fields.get(i)));
@@ -102,10 +108,7 @@ final class ClassInstantiator {
   }
 
   Object create(@Nullable Object[] values) throws Throwable {
-    @Nullable Object[] arguments = new @Nullable Object[argumentFields.length];
-    for (int i = 0; i < arguments.length; i++) {
-      arguments[i] = values[argumentFields[i]];
-    }
+    @Nullable Object[] arguments = kotlin == null ? arguments(values) : kotlin.from(values);
     Object instance = (Object) creator.invokeExact(arguments);
     for (Assignment assignment : assignments) {
       Object value = values[assignment.field()];
@@ -117,5 +120,13 @@ final class ClassInstantiator {
       }
     }
     return instance;
+  }
+
+  private @Nullable Object[] arguments(@Nullable Object[] values) {
+    @Nullable Object[] arguments = new @Nullable Object[argumentFields.length];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = values[argumentFields[i]];
+    }
+    return arguments;
   }
 }

@@ -22,12 +22,15 @@ final class ClassLayout implements TypeLayout {
   private static final int MAX_FIELDS = 250;
 
   private final Class<?> type;
+  private final boolean kotlinObject;
   private final List<ClassField> fields;
   private final Optional<Creator> creator;
 
   ClassLayout(Class<?> type) {
     this.type = type;
-    this.fields = ClassField.allOf(type);
+    this.kotlinObject = KotlinClass.of(type).filter(KotlinClass::isObject).isPresent();
+    // The receiver has its own instance of an object, including the fields that it inherits.
+    this.fields = kotlinObject ? List.of() : ClassField.allOf(type);
     this.creator = Creator.find(type, fields);
   }
 
@@ -41,18 +44,24 @@ final class ClassLayout implements TypeLayout {
     Parameter parameter = creator.map(found -> found.parameterOf(index)).orElse(null);
     List<Annotation> annotations = new ArrayList<>(field.annotations());
     annotations.addAll(Annotations.of(parameter));
-    // Kotlin's nullability annotations are not available at run time, but its constructors reject
-    // null themselves.
+    Optional<KotlinVariable> kotlin =
+        creator.flatMap(found -> found.kotlinVariableOf(index, field));
     boolean nullable =
         parameter == null
-            || field.field().getType() == type
-            || (PlainClasses.isKotlin(type) && !parameter.getType().isPrimitive());
+            || kotlin.map(KotlinVariable::nullable).orElse(field.field().getType() == type);
+    boolean hasDefault =
+        parameter == null
+            ? kotlin.isPresent()
+            : kotlin.filter(KotlinVariable::hasDefault).isPresent()
+                && creator.flatMap(Creator::withDefaults).isPresent();
     Declaration declaration =
         new Declaration(
             annotations,
             field.isReadable(),
             parameter != null || field.isWritable(),
-            parameter == null);
+            parameter == null,
+            hasDefault,
+            kotlin.filter(KotlinVariable::nonNull).isPresent());
     return new Property(field.name(), field.field().getGenericType(), declaration, nullable);
   }
 
@@ -81,8 +90,20 @@ final class ClassLayout implements TypeLayout {
           name
               + " has no constructor whose parameters can be matched to its fields "
               + names.stream().sorted().toList(),
-          "name each parameter after its field and compile with -parameters (Kotlin:"
-              + " -java-parameters), or annotate the parameters with @JsonProperty(\"field\")");
+          "name each parameter after its field and compile with -parameters, or"
+              + " annotate the parameters with @JsonProperty(\"field\")");
+    }
+    // The wrapped value of a type such as kotlin.time.Duration is an implementation detail.
+    for (ClassField field : fields) {
+      field
+          .inlinedValueClass()
+          .filter(valueClass -> !PlainClasses.isApplicationType(valueClass))
+          .ifPresent(
+              valueClass ->
+                  findings.add(
+                      location + "." + field.name(),
+                      "unsupported type " + valueClass.getName(),
+                      "use a Java type, such as java.time.Duration or Long"));
     }
     return creator.isPresent() && hidden.isEmpty();
   }
@@ -106,7 +127,10 @@ final class ClassLayout implements TypeLayout {
         fields.isEmpty()
             && Stream.of(type.getDeclaredConstructors())
                 .allMatch(each -> each.isSynthetic() || Modifier.isPrivate(each.getModifiers()));
-    return Stream.of(type.getDeclaredFields())
+    // The instance of a companion object is a field of the enclosing class.
+    return Stream.concat(
+            Stream.of(type), Stream.ofNullable(kotlinObject ? type.getEnclosingClass() : null))
+        .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
         .filter(
             field ->
                 restricted

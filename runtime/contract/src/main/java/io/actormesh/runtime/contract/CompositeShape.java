@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class CompositeShape implements Shape {
   /**
    * A value for {@link #create} that leaves an {@linkplain Declaration#assigned() assigned} field
-   * as the constructor has set it.
+   * as the constructor has set it, or selects the {@linkplain Declaration#hasDefault() default
+   * argument} of a constructor parameter.
    */
   public static final Object INITIAL_VALUE = new Object();
 

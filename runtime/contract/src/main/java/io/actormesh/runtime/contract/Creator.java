@@ -5,6 +5,8 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +16,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The constructor or factory method that creates instances of a plain class.
  *
- * @param parameters the parameters, except for the enclosing instance of an inner class
+ * @param parameters the parameters, except for the enclosing instance of an inner class and the
+ *     marker of a synthetic Kotlin constructor
+ * @param kotlin the same parameters as Kotlin declares them, or an empty list
  * @param fields for each parameter, the index of the field that it sets
  */
-record Creator(Executable executable, List<Parameter> parameters, List<Integer> fields) {
+record Creator(
+    Executable executable,
+    List<Parameter> parameters,
+    List<KotlinVariable> kotlin,
+    List<Integer> fields) {
+
+  private static final String KOTLIN_MARKER = "kotlin.jvm.internal.DefaultConstructorMarker";
 
   /**
    * Returns the constructor or factory method that is annotated with {@code JsonCreator}. If there
@@ -35,12 +45,23 @@ record Creator(Executable executable, List<Parameter> parameters, List<Integer> 
         Stream.concat(constructors.stream(), factories).filter(Creator::isAnnotated).toList();
     return (annotated.isEmpty() ? constructors : annotated)
         .stream()
-            .filter(executable -> !executable.isSynthetic())
+            .filter(Creator::isDeclared)
             .flatMap(executable -> match(executable, fields).stream())
             // Reflection returns the constructors in no fixed order, so the signature breaks ties.
             .max(
                 Comparator.<Creator>comparingInt(creator -> creator.fields.size())
+                    .thenComparing(creator -> creator.kotlin.size())
                     .thenComparing(creator -> creator.executable.toString()));
+  }
+
+  /**
+   * Returns whether the executable stands for a declaration in the source code. Kotlin marks the
+   * constructor of a value class as synthetic, and also a constructor that takes a value class.
+   */
+  private static boolean isDeclared(Executable executable) {
+    return !executable.isSynthetic()
+        || KotlinClass.isValueClass(executable.getDeclaringClass())
+        || !KotlinClass.parametersOf(executable).isEmpty();
   }
 
   private static boolean isAnnotated(Executable executable) {
@@ -50,12 +71,20 @@ record Creator(Executable executable, List<Parameter> parameters, List<Integer> 
   }
 
   private static Optional<Creator> match(Executable executable, List<ClassField> fields) {
-    List<Parameter> all = List.of(executable.getParameters());
     List<Parameter> parameters =
-        takesEnclosingInstance(executable) ? all.subList(1, all.size()) : all;
-    return new ParameterMatcher(executable, parameters, fields)
+        Stream.of(executable.getParameters())
+            .skip(takesEnclosingInstance(executable) ? 1 : 0)
+            .filter(parameter -> !isMarker(parameter.getType()))
+            .toList();
+    List<KotlinVariable> declared = KotlinClass.parametersOf(executable);
+    List<KotlinVariable> kotlin = declared.size() == parameters.size() ? declared : List.of();
+    return new ParameterMatcher(executable, parameters, kotlin, fields)
         .match()
-        .map(indexes -> new Creator(executable, parameters, indexes));
+        .map(indexes -> new Creator(executable, parameters, kotlin, indexes));
+  }
+
+  private static boolean isMarker(Class<?> type) {
+    return type.getName().equals(KOTLIN_MARKER);
   }
 
   static boolean takesEnclosingInstance(Executable executable) {
@@ -67,5 +96,39 @@ record Creator(Executable executable, List<Parameter> parameters, List<Integer> 
   @Nullable Parameter parameterOf(int field) {
     int position = fields.indexOf(field);
     return position < 0 ? null : parameters.get(position);
+  }
+
+  /** Returns the Kotlin parameter that sets a field, or else the field's Kotlin property. */
+  Optional<KotlinVariable> kotlinVariableOf(int index, ClassField field) {
+    int position = fields.indexOf(index);
+    return position < 0 || kotlin.isEmpty()
+        ? KotlinClass.propertyOf(field.field())
+        : Optional.of(kotlin.get(position));
+  }
+
+  /**
+   * Returns the synthetic constructor that evaluates Kotlin's default arguments. Its additional
+   * parameters are the bit masks of the omitted arguments, and a marker.
+   */
+  Optional<Executable> withDefaults() {
+    if (kotlin.stream().noneMatch(KotlinVariable::hasDefault)) {
+      return Optional.empty();
+    }
+    List<Class<?>> expected = withoutMarker(executable);
+    expected.addAll(Collections.nCopies(maskCount(), int.class));
+    return Stream.<Executable>of(executable.getDeclaringClass().getDeclaredConstructors())
+        .filter(each -> each.getParameterCount() == expected.size() + 1)
+        .filter(each -> withoutMarker(each).equals(expected))
+        .findFirst();
+  }
+
+  int maskCount() {
+    return (parameters.size() + Integer.SIZE - 1) / Integer.SIZE;
+  }
+
+  private static List<Class<?>> withoutMarker(Executable executable) {
+    List<Class<?>> types = new ArrayList<>(List.of(executable.getParameterTypes()));
+    types.removeIf(Creator::isMarker);
+    return types;
   }
 }

@@ -5,22 +5,36 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The way in which a component is declared in Java. It determines the component's JSON form, and
- * has no effect on the link and storage formats.
+ * The way in which a component is declared in Java. It determines the component's JSON form and the
+ * value of a missing component, and has no effect on the link and storage formats.
  *
  * @param annotations the annotations of the field, its accessors and its constructor parameter
  * @param readable whether code outside the class can read the value
  * @param writable whether code outside the class can set the value
  * @param assigned whether the field is assigned after construction, because no constructor
  *     parameter sets it
+ * @param hasDefault whether the component has a Kotlin default argument or initializer, which
+ *     {@link CompositeShape#INITIAL_VALUE} selects
+ * @param nonNull whether the component has a Kotlin type that excludes null
  * @hidden
  */
 @ApiStatus.Internal
 public record Declaration(
-    List<Annotation> annotations, boolean readable, boolean writable, boolean assigned) {
+    List<Annotation> annotations,
+    boolean readable,
+    boolean writable,
+    boolean assigned,
+    boolean hasDefault,
+    boolean nonNull) {
 
   /** Creates a declaration with an immutable copy of {@code annotations}, without duplicates. */
   public Declaration {
     annotations = annotations.stream().distinct().toList();
+  }
+
+  /** Creates the declaration of a Java component. */
+  public Declaration(
+      List<Annotation> annotations, boolean readable, boolean writable, boolean assigned) {
+    this(annotations, readable, writable, assigned, false, false);
   }
 }

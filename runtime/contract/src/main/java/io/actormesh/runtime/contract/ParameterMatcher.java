@@ -5,7 +5,6 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Determines which field each parameter of a constructor sets. A parameter is matched by name. If
  * it has no name, it is matched by type, but only if the type is unambiguous. The order alone is
- * never trusted, except in a Kotlin data class, because it could silently swap two values.
+ * never trusted, because it could silently swap two values.
  */
 final class ParameterMatcher {
 
@@ -24,9 +23,15 @@ final class ParameterMatcher {
 
   private final Executable executable;
   private final List<Parameter> parameters;
+  private final List<KotlinVariable> kotlin;
   private final List<ClassField> fields;
 
-  ParameterMatcher(Executable executable, List<Parameter> parameters, List<ClassField> fields) {
+  ParameterMatcher(
+      Executable executable,
+      List<Parameter> parameters,
+      List<KotlinVariable> kotlin,
+      List<ClassField> fields) {
+    this.kotlin = kotlin;
     this.executable = executable;
     this.parameters = parameters;
     this.fields = fields;
@@ -60,7 +65,7 @@ final class ParameterMatcher {
   private int byType(Parameter parameter, List<Integer> taken) {
     // A named parameter that matches no field, such as fahrenheit for a field celsius, probably
     // does not hold the field's value.
-    return parameter.isNamePresent()
+    return parameter.isNamePresent() || !kotlin.isEmpty()
         ? -1
         : onlyField(
             i -> !taken.contains(i) && accepts(parameter, i) && hasSameArguments(parameter, i));
@@ -108,33 +113,9 @@ final class ParameterMatcher {
         .map(String[].class::cast)
         .filter(all -> all.length == parameters.size())
         .ifPresent(all -> names.add(all[position]));
-    dataClassProperty(position).ifPresent(names::add);
+    if (!kotlin.isEmpty()) {
+      names.add(kotlin.get(position).name());
+    }
     return names;
-  }
-
-  /**
-   * Returns the property that a parameter of a Kotlin data class's primary constructor declares.
-   * The compiler emits the fields of these properties first and in order, and gives {@code copy}
-   * the same parameters as the primary constructor.
-   */
-  private Optional<String> dataClassProperty(int position) {
-    Class<?> type = executable.getDeclaringClass();
-    boolean primary =
-        PlainClasses.isKotlin(type)
-            && Stream.of(type.getDeclaredMethods())
-                .anyMatch(method -> method.getName().startsWith("component" + parameters.size()))
-            && Stream.of(type.getDeclaredMethods())
-                .anyMatch(
-                    method ->
-                        method.getName().startsWith("copy")
-                            && Arrays.equals(
-                                method.getParameterTypes(), executable.getParameterTypes()));
-    return primary
-        ? fields.stream()
-            .filter(field -> field.field().getDeclaringClass() == type)
-            .skip(position)
-            .findFirst()
-            .map(ClassField::name)
-        : Optional.empty();
   }
 }

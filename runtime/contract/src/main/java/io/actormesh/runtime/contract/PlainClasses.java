@@ -67,6 +67,11 @@ final class PlainClasses {
   }
 
   static boolean isKotlin(Class<?> type) {
-    return Annotations.contain(Annotations.of(type), "kotlin.Metadata");
+    return KotlinClass.of(type).isPresent();
+  }
+
+  static boolean isPrivate(Class<?> type) {
+    return Modifier.isPrivate(type.getModifiers())
+        || KotlinClass.of(type).filter(KotlinClass::isPrivate).isPresent();
   }
 }

@@ -13,6 +13,7 @@ record Property(String name, Type type, Declaration declaration, boolean nullabl
   /** Returns whether JSON input may omit this property, whatever its shape. */
   boolean isOptional() {
     return nullable
+        || declaration.hasDefault()
         || declaration.annotations().stream()
             .anyMatch(each -> each.annotationType().getSimpleName().equals("Nullable"));
   }

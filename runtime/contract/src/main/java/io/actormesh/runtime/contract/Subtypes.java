@@ -63,7 +63,7 @@ final class Subtypes {
           used.add(type);
           return excluded.contains(type)
               || (type.isInterface() && type.getSimpleName().equals("Internal"))
-              || (Modifier.isPrivate(type.getModifiers()) && !listed.contains(type));
+              || (PlainClasses.isPrivate(type) && !listed.contains(type));
         });
   }
 
@@ -81,12 +81,18 @@ final class Subtypes {
     if (type.isEnum() || Modifier.isFinal(type.getModifiers())) {
       return;
     }
-    for (Class<?> subtype :
-        type.isSealed() ? List.of(type.getPermittedSubclasses()) : openSubtypes(type, isHidden)) {
+    List<Class<?>> permitted = permittedSubtypes(type);
+    for (Class<?> subtype : permitted.isEmpty() ? openSubtypes(type, isHidden) : permitted) {
       if (!isHidden.test(subtype)) {
         collect(subtype, isHidden, found);
       }
     }
+  }
+
+  private static List<Class<?>> permittedSubtypes(Class<?> type) {
+    return type.isSealed()
+        ? List.of(type.getPermittedSubclasses())
+        : KotlinClass.of(type).map(KotlinClass::sealedSubclasses).orElse(List.of());
   }
 
   /**

@@ -9,7 +9,8 @@ import java.util.List;
 interface TypeLayout {
 
   static TypeLayout of(Class<?> type) {
-    if (type.isRecord()) {
+    // A Kotlin @JvmRecord can have nullable types and default arguments, like any data class.
+    if (type.isRecord() && !PlainClasses.isKotlin(type)) {
       return new RecordLayout(type);
     }
     return type.isEnum() ? new EnumLayout(type) : new ClassLayout(type);
