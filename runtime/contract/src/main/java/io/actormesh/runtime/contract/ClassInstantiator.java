@@ -8,7 +8,6 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,29 +61,8 @@ final class ClassInstantiator {
                 : MethodHandles.lookup().unreflect((Method) executable))
             .asFixedArity();
     return Creator.takesEnclosingInstance(executable)
-        ? MethodHandles.insertArguments(
-            handle, 0, new Object[] {enclosingInstance(executable.getDeclaringClass())})
+        ? InnerClasses.withoutEnclosingInstance(handle)
         : handle;
-  }
-
-  /**
-   * Returns the enclosing instance for an inner class, which is never transferred. It is null if
-   * the class keeps the reference. For release 19 and later, the compiler drops an unused reference
-   * but makes the constructor reject null, so such a class gets an uninitialized instance.
-   */
-  private static @Nullable Object enclosingInstance(Class<?> inner)
-      throws ReflectiveOperationException {
-    if (Stream.of(inner.getDeclaredFields())
-        .anyMatch(field -> field.getName().startsWith("this$"))) {
-      return null;
-    }
-    Class<?> factoryType = Class.forName("sun.reflect.ReflectionFactory");
-    Object factory = factoryType.getMethod("getReflectionFactory").invoke(null);
-    Object constructor =
-        factoryType
-            .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-            .invoke(factory, inner.getEnclosingClass(), Object.class.getConstructor());
-    return ((Constructor<?>) constructor).newInstance();
   }
 
   private static Assignment assignmentOf(int index, ClassField field)
