@@ -1,5 +1,7 @@
 package io.actormesh.runtime.codec;
 
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Declaration;
 import io.actormesh.runtime.contract.Shape;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +44,19 @@ final class AbsentValues {
         || (value instanceof Optional<?> optional && optional.isEmpty())
         || (value instanceof Collection<?> collection && collection.isEmpty())
         || (value instanceof Map<?, ?> map && map.isEmpty());
+  }
+
+  /**
+   * Returns the value of a component that the input lacks. The binary formats omit nulls and empty
+   * values, so they can use a Kotlin default only if the sender cannot have had such a value.
+   */
+  static @Nullable Object missingValue(CompositeShape owner, int component, boolean json) {
+    Declaration declaration = owner.declaration(component);
+    Object empty = defaultValue(owner.components().get(component).shape());
+    boolean usesDefault =
+        declaration.hasDefault()
+            && (json || (declaration.nonNull() && (empty == null || !isAbsent(empty))));
+    return usesDefault ? CompositeShape.INITIAL_VALUE : empty;
   }
 
   static @Nullable Object defaultValue(Shape shape) {

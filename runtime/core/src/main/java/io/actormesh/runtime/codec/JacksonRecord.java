@@ -129,7 +129,7 @@ final class JacksonRecord extends JacksonValue {
         if (format == JacksonFormat.JSON && components[i].required()) {
           throw FieldProblem.unreadable("missing").inField(components[i].name());
         }
-        fields[i] = AbsentValues.defaultValue(components[i].shape());
+        fields[i] = AbsentValues.missingValue(shape, i, format == JacksonFormat.JSON);
       }
     }
     return fields;
@@ -169,7 +169,9 @@ final class JacksonRecord extends JacksonValue {
     Shape componentShape = components[i].shape();
     boolean rejected =
         format == JacksonFormat.JSON
-            && (components[i].required() || AbsentValues.defaultValue(componentShape) != null);
+            && (components[i].required()
+                || shape.declaration(i).nonNull()
+                || AbsentValues.defaultValue(componentShape) != null);
     if (rejected) {
       throw FieldProblem.unreadable("must not be null");
     }

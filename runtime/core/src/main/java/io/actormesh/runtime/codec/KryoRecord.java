@@ -123,7 +123,7 @@ class KryoRecord extends KryoValue {
     }
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == null) {
-        fields[i] = AbsentValues.defaultValue(components[i].shape());
+        fields[i] = AbsentValues.missingValue(shape, i, false);
       }
     }
     return fields;

@@ -53,7 +53,7 @@ final class SampleValues {
       boolean omitted = depth >= MAX_DEPTH && !component.required();
       fields[i] =
           omitted
-              ? AbsentValues.defaultValue(component.shape())
+              ? AbsentValues.missingValue(shape, i, false)
               : value(component.shape(), depth + 1);
     }
     return fields;

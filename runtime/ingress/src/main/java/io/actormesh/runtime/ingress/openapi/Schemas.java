@@ -120,7 +120,10 @@ final class Schemas {
     Shape shape = component.shape();
     ObjectNode schema = of(shape);
     boolean nullable =
-        !component.required() && !shape.rawType().isPrimitive() && !isCollection(shape);
+        !component.required()
+            && !record.declaration(record.components().indexOf(component)).nonNull()
+            && !shape.rawType().isPrimitive()
+            && !isCollection(shape);
     ObjectNode value = nullable && !(shape instanceof Shape.Maybe) ? orNull(schema) : schema;
     return withDescription(value, docs.of(record.rawType(), component.name()));
   }
