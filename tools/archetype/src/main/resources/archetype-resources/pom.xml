@@ -62,6 +62,18 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
+        <configuration>
+          <!-- Messages that are classes instead of records need the names of their constructor parameters. -->
+          <parameters>true</parameters>
+          <!-- The processor copies Javadoc to /openapi.json. JDK 23 and later do not find it on the class path. -->
+          <annotationProcessorPaths>
+            <path>
+              <groupId>io.actormesh</groupId>
+              <artifactId>actormesh-runtime</artifactId>
+              <version>${actormesh.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

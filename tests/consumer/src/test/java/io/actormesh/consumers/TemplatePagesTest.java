@@ -37,6 +37,14 @@ class TemplatePagesTest {
   }
 
   @Test
+  void templateUsesDocumentedProcessorPath() {
+    String documented = Page.of("how-to/expose-a-service.md").block("<annotationProcessorPaths>");
+
+    assertThat(lines(Page.resource("archetype-resources/pom.xml")))
+        .containsSequence(lines(documented));
+  }
+
+  @Test
   void projectReadmeUsesTutorialCommands() {
     List<String> commands =
         new Page(template("README.md")).blocks("").stream().flatMap(String::lines).toList();
