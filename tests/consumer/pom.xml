@@ -28,6 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-state</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-archetype</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

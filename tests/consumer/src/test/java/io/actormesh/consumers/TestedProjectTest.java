@@ -41,7 +41,9 @@ class TestedProjectTest {
             </dependency>
         """;
     String imported =
-        Page.of("how-to/dependencies.md").block("actormesh-bom").replace("actormesh-bom", bom);
+        Page.of("how-to/dependencies.md")
+            .block("<dependencyManagement>")
+            .replace("actormesh-bom", bom);
     MavenProject project =
         MavenProject.copy("tested", directory)
             .replace("pom.xml", VERSION, "")
