@@ -53,6 +53,7 @@ final class FormationDecider implements Extension {
   private final NodeProbe probe;
   private final FormationPromise formationPromise = new FormationPromise();
   private final Config cluster;
+  private final SystemNameCheck systemNames;
   private volatile RememberedCluster remembered = RememberedCluster.NONE;
   private volatile String name = "";
   private volatile String clusterId = "";
@@ -67,10 +68,15 @@ final class FormationDecider implements Extension {
     this.self = Cluster.get(system).selfMember().address();
     this.cluster = system.settings().config().getConfig("pekko.cluster");
     this.probe = new NodeProbe(system);
+    this.systemNames = new SystemNameCheck(self);
   }
 
   static FormationDecider of(ActorSystem<?> system) {
     return Id.INSTANCE.apply(system);
+  }
+
+  SystemNameCheck systemNames() {
+    return systemNames;
   }
 
   void remember(RememberedCluster rememberedCluster) {
@@ -230,6 +236,7 @@ final class FormationDecider implements Extension {
           }
         });
     lastResults = results;
+    systemNames.onProbes(results);
     Map<String, Object> view =
         new HashMap<>(Map.of("listed", candidates.nodes(), "unanswered", candidates.unresolved()));
     results.forEach(

@@ -39,6 +39,7 @@ final class JoinCompatibility {
   private final Address self;
   private final CompatibilityExchange exchange;
   private final ContactPoints contactPoints;
+  private final SystemNameCheck systemNames;
   private final Set<Address> checkedNodes = ConcurrentHashMap.newKeySet();
   private final Set<HostPort> unresponsive = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<String> rejection = new CompletableFuture<>();
@@ -48,6 +49,7 @@ final class JoinCompatibility {
     this.self = Cluster.get(system).selfMember().address();
     this.exchange = new CompatibilityExchange(system);
     this.contactPoints = new ContactPoints(system);
+    this.systemNames = FormationDecider.of(system).systemNames();
     // Pekko shuts down a rejected node immediately and gives no reason, so delay the shutdown until
     // the reason is known.
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
@@ -99,6 +101,7 @@ final class JoinCompatibility {
                 unresponsive.add(contact);
               } else {
                 unresponsive.remove(contact);
+                systemNames.onAddress(node);
                 if (checkedNodes.add(node)) {
                   check(node);
                 }

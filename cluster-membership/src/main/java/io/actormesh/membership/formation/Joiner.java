@@ -222,6 +222,11 @@ public final class Joiner {
     JoinFailedException failure =
         JoinDiagnosis.timedOut(
             settings, self, points, unresponsiveNames(points), progress.problem(), view.get());
+    String systemNames = view.get().selfMember().isEmpty() ? decider.systemNames().problem() : "";
+    if (!systemNames.isEmpty()) {
+      failure =
+          new JoinFailedException(failure.problem() + " " + systemNames, failure.fix(), points);
+    }
     if (joined.completeExceptionally(failure)) {
       LOG.error("{}", failure.getMessage());
       CoordinatedShutdown.get(system)

@@ -32,17 +32,23 @@ public final class MeshJoinDecider implements JoinDecider {
   private final FormationDecider decider;
   private final ClusterBootstrapSettings settings;
   private final Duration seedTimeout;
+  private final String systemName;
 
   /** Creates the decider. Pekko calls this constructor reflectively. */
   public MeshJoinDecider(ActorSystem system, ClusterBootstrapSettings settings) {
     this.decider = FormationDecider.of(Adapter.toTyped(system));
     this.settings = settings;
+    this.systemName = system.name();
     this.seedTimeout = system.settings().config().getDuration("pekko.cluster.seed-node-timeout");
   }
 
   @Override
   public Future<JoinDecision> decide(SeedNodesInformation info) {
-    Set<Address> members = info.getAllSeedNodes();
+    // Pekko ignores a request to join a system with another name, and bootstrap would stop probing.
+    Set<Address> members =
+        info.getAllSeedNodes().stream()
+            .filter(member -> member.system().equals(systemName))
+            .collect(Collectors.toSet());
     return FutureConverters.asScala(
         members.isEmpty() || decider.isRejoining()
             ? decider.evaluate(candidates(info)).thenApply(this::decision)
