@@ -93,9 +93,6 @@ public final class ClusterConfig {
     // of 10 s.
     put(cluster + "retry-unsuccessful-join-after", "2s");
     put(cluster + "jmx.multi-mbeans-in-same-jvm", "on");
-    // A singleton proxy buffers messages until it has located the singleton. It finds a newly
-    // started singleton only on its next identification attempt, so keep that interval short.
-    put(cluster + "singleton-proxy.singleton-identification-interval", "100ms");
     // A dedicated dispatcher keeps heartbeats flowing when the application's threads are starved.
     put(cluster + "use-dispatcher", DISPATCHER);
     // MemberLog already logs one line for each membership event.

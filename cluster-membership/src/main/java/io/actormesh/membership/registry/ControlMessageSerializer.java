@@ -2,12 +2,12 @@ package io.actormesh.membership.registry;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
+import io.actormesh.membership.pekko.ControlJackson;
 import java.io.NotSerializableException;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
-import org.apache.pekko.serialization.jackson.JacksonCborSerializer;
 
 /**
  * Serializes {@link ControlMessage}s as CBOR with Pekko's Jackson serializer. The manifest is the
@@ -17,7 +17,7 @@ import org.apache.pekko.serialization.jackson.JacksonCborSerializer;
  */
 public final class ControlMessageSerializer extends SerializerWithStringManifest {
 
-  private final JacksonCborSerializer cbor;
+  private final ControlJackson cbor;
   private final ClassLoader classLoader;
   private final Map<String, String> wireNames = new HashMap<>();
   private final Map<String, String> classNames = new HashMap<>();
@@ -27,7 +27,7 @@ public final class ControlMessageSerializer extends SerializerWithStringManifest
    * reference.conf.
    */
   public ControlMessageSerializer(ExtendedActorSystem system, String name) {
-    this.cbor = new JacksonCborSerializer(system, name);
+    this.cbor = new ControlJackson(system);
     this.classLoader = system.dynamicAccess().classLoader();
     Config manifests =
         system.settings().config().getConfig("pekko.serialization.jackson." + name + ".manifests");

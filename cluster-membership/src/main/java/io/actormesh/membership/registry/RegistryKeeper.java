@@ -3,6 +3,7 @@ package io.actormesh.membership.registry;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ddata.LWWMap;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
-import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import org.apache.pekko.util.ByteString;
 
@@ -62,7 +62,7 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
   static Behavior<KeeperCommand> create(KeeperParts parts) {
     return Behaviors.setup(
         context ->
-            DistributedData.<KeeperCommand, LWWMap<String, ByteString>>withReplicatorMessageAdapter(
+            MeshReplicator.<KeeperCommand, LWWMap<String, ByteString>>withAdapter(
                 replicator ->
                     Behaviors.withTimers(timers -> start(context, timers, parts, replicator))));
   }
@@ -74,7 +74,7 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
       ReplicatorMessageAdapter<KeeperCommand, LWWMap<String, ByteString>> replicator) {
     timers.startTimerWithFixedDelay(new KeeperCommand.Resend(), parts.settings().resendInterval());
     timers.startTimerWithFixedDelay(new KeeperCommand.Sweep(), SWEEP_INTERVAL);
-    SelfUniqueAddress writer = DistributedData.get(context.getSystem()).selfUniqueAddress();
+    SelfUniqueAddress writer = MeshReplicator.selfAddress(context.getSystem());
     ReplicatedEntries replicated =
         ReplicatedEntries.start(replicator, writer, parts.codec(), parts.state().own());
     return new RegistryKeeper(context, timers, parts, replicated);
