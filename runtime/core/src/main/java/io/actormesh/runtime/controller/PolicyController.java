@@ -1,7 +1,10 @@
 package io.actormesh.runtime.controller;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.pekko.MeshReplicator;
+import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.nio.file.Path;
@@ -19,7 +22,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.ClusterSingletonSettings;
@@ -102,8 +104,7 @@ public final class PolicyController implements MeshPolicies {
     PeerActors<PolicyKeeper.Command> peers = new PeerActors<>(system, NAME);
     PolicyKeepers keepers = new PolicyKeepers(nodes, node -> peers.at(node.address()));
     PolicyWriter.Dependencies dependencies =
-        new PolicyWriter.Dependencies(
-            keepers, DistributedData.get(system).selfUniqueAddress(), clock);
+        new PolicyWriter.Dependencies(keepers, MeshReplicator.selfAddress(system), clock);
     ActorRef<PolicyWriter.Command> writer =
         ClusterSingleton.get(system)
             .init(
@@ -112,11 +113,23 @@ public final class PolicyController implements MeshPolicies {
                             .onFailure(SupervisorStrategy.restart()),
                         "actormesh-policy-writer")
                     .withProps(DISPATCHER)
-                    // No removal margin is needed. Two concurrent writers are harmless because only
-                    // one of them can reach a majority.
-                    .withSettings(
-                        ClusterSingletonSettings.create(system).withRemovalMargin(Duration.ZERO)));
+                    .withSettings(writerSettings(system)));
     return new PolicyController(system, policies, directory, mesh, keepers, writer);
+  }
+
+  /** Returns the writer's settings, which are independent of the application's singletons. */
+  private static ClusterSingletonSettings writerSettings(ActorSystem<?> system) {
+    Config config = system.settings().config();
+    // The proxy finds a newly started singleton only on its next identification attempt.
+    Config settings =
+        ConfigFactory.parseString("singleton-proxy.singleton-identification-interval = 100ms");
+    for (String name : List.of("singleton", "singleton-proxy")) {
+      settings =
+          settings.withFallback(PekkoDefaults.section(config, "pekko.cluster." + name).atKey(name));
+    }
+    // No removal margin is needed. Two concurrent writers are harmless because only one of them can
+    // reach a majority.
+    return ClusterSingletonSettings.fromConfig(settings).withRemovalMargin(Duration.ZERO);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.controller;
 
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ddata.LWWMap;
-import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.util.ByteString;
 
 /** The actor on each node that stores the mesh's policies and applies them. */
@@ -104,7 +104,7 @@ final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
         context ->
-            DistributedData.<Command, LWWMap<String, ByteString>>withReplicatorMessageAdapter(
+            MeshReplicator.<Command, LWWMap<String, ByteString>>withAdapter(
                 replicator ->
                     Behaviors.withTimers(
                         timers ->

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.controller.PolicyOutcome.Status;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,7 +17,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.LWWMap;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
-import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator;
 import org.apache.pekko.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import org.apache.pekko.util.ByteString;
@@ -73,7 +73,7 @@ final class PolicyWriter {
   static Behavior<Command> create(Dependencies dependencies) {
     return Behaviors.setup(
         context ->
-            DistributedData.<Command, LWWMap<String, ByteString>>withReplicatorMessageAdapter(
+            MeshReplicator.<Command, LWWMap<String, ByteString>>withAdapter(
                 replicator ->
                     Behaviors.withTimers(
                         timers ->

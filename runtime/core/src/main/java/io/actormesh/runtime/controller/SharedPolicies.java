@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.LWWMap;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
-import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator;
 import org.apache.pekko.cluster.ddata.typed.javadsl.ReplicatorMessageAdapter;
 import org.apache.pekko.util.ByteString;
@@ -52,7 +52,7 @@ final class SharedPolicies {
       ActorSystem<?> system,
       ReplicatorMessageAdapter<PolicyKeeper.Command, LWWMap<String, ByteString>> replicator) {
     replicator.subscribe(PolicyTable.NAMES, SharedPolicies::toCommand);
-    return new SharedPolicies(replicator, DistributedData.get(system).selfUniqueAddress());
+    return new SharedPolicies(replicator, MeshReplicator.selfAddress(system));
   }
 
   /** Returns the address with which this node writes to Distributed Data. */
