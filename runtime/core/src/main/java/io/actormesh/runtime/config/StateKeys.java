@@ -26,6 +26,8 @@ final class StateKeys {
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
     DatabaseUrl url = url(state);
+    // The node reads this key from the configuration, so it is only validated here.
+    state.choice("serializer", Map.of("actormesh", true, "application", false));
     return new StateSettings(
         url.jdbcUrl(),
         state.optionalString("user", TextRule.LINE).orElse(url.user()),

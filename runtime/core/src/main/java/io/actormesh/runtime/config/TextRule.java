@@ -47,9 +47,7 @@ public record TextRule(String expected, Predicate<String> matches, boolean secre
       new TextRule(
           "host:port with a port from 1 to 65535", text -> HostPort.parse(text).isPresent());
 
-  /**
-   * The name of a cluster. It is also the actor system's name, whose characters Pekko restricts.
-   */
+  /** The name of a cluster. */
   static final TextRule CLUSTER =
       of(
           "a name of at most 64 letters, digits and '-' that does not start with '-'",

@@ -29,6 +29,16 @@ final class ApplicationConfig {
 
   private Config settings = ConfigFactory.empty();
   private @Nullable Config complete;
+  private ApplicationSystem system = ApplicationSystem.DEFAULT;
+
+  /** Returns the application's system name, guardian and setups. */
+  ApplicationSystem system() {
+    return system;
+  }
+
+  void setSystem(ApplicationSystem system) {
+    this.system = system;
+  }
 
   void add(Config config) {
     if (isComplete(config)) {

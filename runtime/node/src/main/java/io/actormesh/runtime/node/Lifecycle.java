@@ -13,6 +13,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.Logging;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +39,8 @@ final class Lifecycle {
 
   /** The shutdown reason of a regular drain. */
   private enum Reason implements CoordinatedShutdown.Reason {
-    DRAIN
+    DRAIN,
+    GUARDIAN_STOPPED
   }
 
   /** The shutdown reason of a node that joined the cluster and then failed to start. */
@@ -49,6 +51,11 @@ final class Lifecycle {
   /** The shutdown reason of a node that is closed by its application. The JVM keeps running. */
   enum Closed implements CoordinatedShutdown.Reason {
     CLOSED
+  }
+
+  /** The shutdown reason of a node whose guardian has thrown an exception. */
+  enum GuardianFailed implements CoordinatedShutdown.Reason {
+    GUARDIAN_FAILED
   }
 
   private final NodeParts parts;
@@ -107,6 +114,16 @@ final class Lifecycle {
 
   CompletionStage<Done> drainAndStop() {
     return shutDown(Reason.DRAIN);
+  }
+
+  /** Drains and stops the node because its guardian has stopped, or has failed with the cause. */
+  void onGuardianEnded(@Nullable Throwable cause) {
+    if (cause == null) {
+      LOG.info("Node {} is shutting down because its guardian has stopped", parts.name());
+    } else {
+      LOG.error("Node {} is shutting down because its guardian has failed", parts.name(), cause);
+    }
+    var unused = shutDown(cause == null ? Reason.GUARDIAN_STOPPED : GuardianFailed.GUARDIAN_FAILED);
   }
 
   /** Drains and stops the node like {@link #drainAndStop}, but never exits the JVM. */

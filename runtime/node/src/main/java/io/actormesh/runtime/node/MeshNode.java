@@ -11,8 +11,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
  * A node of the mesh. A node hosts services, calls services on other nodes, and serves HTTP
@@ -161,6 +164,20 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   /** Returns the underlying actor system, for direct access to Pekko features. */
   public ActorSystem<?> system() {
     return parts.system();
+  }
+
+  /**
+   * Returns the reference of the application's {@linkplain MeshNodeBuilder#guardian guardian}.
+   *
+   * @param <T> the message type of the guardian behavior, which cannot be checked at runtime
+   * @throws IllegalStateException if the node was built without a guardian
+   */
+  public <T> ActorRef<T> guardian() {
+    if (parts.plan().system().guardian().isEmpty()) {
+      throw new IllegalStateException(
+          "This node has no guardian. Set one with MeshNodeBuilder.guardian.");
+    }
+    return Adapter.toTyped(((ExtendedActorSystem) parts.system().classicSystem()).guardian());
   }
 
   /**

@@ -23,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
@@ -209,6 +210,60 @@ public final class MeshNodeBuilder {
   @CanIgnoreReturnValue
   public MeshNodeBuilder config(Config settings) {
     application.add(settings);
+    return this;
+  }
+
+  /**
+   * Sets the name of the actor system, which is {@code actormesh} by default. All nodes of a mesh
+   * must use the same name, so changing it requires stopping all nodes.
+   *
+   * @throws IllegalArgumentException if Pekko does not allow the name
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder systemName(String name) {
+    application.setSystem(application.system().withName(name));
+    return this;
+  }
+
+  /**
+   * Sets the guardian behavior, which a Pekko application passes to {@code ActorSystem.create}.
+   * {@link MeshNode#guardian()} returns its reference.
+   *
+   * <p>The guardian starts after the node has joined the cluster and started its services, and
+   * before the node is ready. If its setup throws an exception, the node fails to start. If it
+   * stops or fails later, or if the application calls {@code system.terminate()}, the node drains
+   * and terminates.
+   *
+   * @throws IllegalStateException if a guardian is already set
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder guardian(Behavior<?> behavior) {
+    Objects.requireNonNull(behavior, "behavior");
+    return guardianWith(clients -> behavior);
+  }
+
+  /**
+   * Sets the guardian like {@link #guardian(Behavior)}, and gives it access to the clients of the
+   * mesh's services.
+   *
+   * @param behavior creates the guardian behavior; called once
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder guardianWith(Function<ServiceClients, ? extends Behavior<?>> behavior) {
+    application.setSystem(application.system().withGuardian(behavior));
+    return this;
+  }
+
+  /**
+   * Adds a Pekko {@link Setup} to the actor system, such as a {@code SerializationSetup}, a {@code
+   * JacksonObjectMapperProviderSetup} or an {@code ExtensionSetup}.
+   *
+   * @throws IllegalArgumentException if a setup of the same class was already added, or if the
+   *     setup is a {@code BootstrapSetup}; use {@link #config} instead
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder setup(Setup setup) {
+    application.setSystem(application.system().withSetup(setup));
     return this;
   }
 

@@ -1,8 +1,6 @@
 package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.cluster.ClusterAddress;
 import io.actormesh.membership.cluster.ClusterConfig;
 import io.actormesh.membership.cluster.ClusterProfile;
@@ -16,24 +14,22 @@ import io.actormesh.membership.formation.FormationMethod;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.NodeSettings.Profile;
-import io.actormesh.runtime.config.ValueOrigin;
+import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.link.LinkLimits;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkSettings;
 import io.actormesh.runtime.link.LinkTimes;
 import io.actormesh.runtime.link.LinkTls;
 import io.actormesh.runtime.link.StreamLimits;
-import io.actormesh.runtime.node.keyed.KeyedServices;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.CoordinatedShutdown;
 
 /** Derives the configuration of the actor system, membership and links from the node settings. */
 final class NodeConfig {
@@ -44,32 +40,28 @@ final class NodeConfig {
    */
   private static final Duration DRAIN_MARGIN = Duration.ofSeconds(5);
 
-  private static final String ROLES = "pekko.cluster.roles";
-
-  private static final String DAEMONIC = "pekko.daemonic";
-
-  private static final String FLIGHT_RECORDER = "pekko.java-flight-recorder.enabled";
-
   private static final Duration BLOCKING_THRESHOLD = Duration.ofMillis(50);
 
   private final NodePlan plan;
   private final NodeSettings settings;
   private final Config actormesh;
+  private final PekkoOverrides overrides;
 
   NodeConfig(NodePlan plan) {
     this.plan = plan;
     this.settings = plan.settings();
     this.actormesh = plan.application().getConfig("actormesh");
+    this.overrides = PekkoOverrides.of(meshSettings(), plan.application());
   }
 
   /** Returns whether the node keeps the JVM alive after {@code main} has returned. */
   boolean keepsJvmAlive() {
-    return !plan.application().getBoolean(DAEMONIC);
+    return !plan.application().getBoolean(SystemConfig.DAEMONIC);
   }
 
   /** Returns the configuration of the node's actor system. */
   Config system() {
-    Config system = baseConfig();
+    Config system = overrides.config();
     return RemovalExit.of(system).map(exit -> exit.disablePekkoExit(system)).orElse(system);
   }
 
@@ -78,65 +70,20 @@ final class NodeConfig {
    * the JVM should keep running.
    */
   Optional<RemovalExit> removalExit() {
-    return RemovalExit.of(baseConfig());
+    return RemovalExit.of(overrides.config());
   }
 
-  private Config baseConfig() {
-    return ConfigFactory.parseString(
-            // The entire drain runs as one task in the first shutdown phase, so that phase needs
-            // the full drain timeout.
-            "pekko.coordinated-shutdown.phases.before-service-unbind.timeout = "
-                + drainTimeout().toMillis()
-                + " ms\n"
-                // Only a drain leaves the cluster gracefully. Terminating the actor system directly
-                // behaves like a crash.
-                + "pekko.coordinated-shutdown.run-by-actor-system-terminate = off\n"
-                // Do not exit the JVM when the node fails to start or is closed. Pekko uses daemon
-                // threads, so that a stuck actor system cannot prevent the JVM from exiting.
-                // ProcessHold keeps the JVM alive while the node runs.
-                + disableJvmExitFor(Lifecycle.FailedStart.class)
-                // Replicate shard locations to a simple majority of the nodes, even in a small
-                // cluster.
-                + "pekko.cluster.sharding.distributed-data.majority-min-cap = 0\n"
-                + disableJvmExitFor(Lifecycle.Closed.class)
-                + DAEMONIC
-                + " = on\n")
-        .withFallback(roles())
-        .withFallback(flightRecorder())
-        .withFallback(BootstrapConfig.of(formation().method(), discovery()))
-        .withFallback(ClusterConfig.of(cluster()))
-        .withFallback(plan.application());
+  /** Returns the warnings about Pekko settings of the application that conflict with the mesh. */
+  List<Finding> warnings() {
+    return overrides.warnings();
   }
 
-  private static String disableJvmExitFor(Class<? extends CoordinatedShutdown.Reason> reason) {
-    return "pekko.coordinated-shutdown.reason-overrides.\""
-        + reason.getName()
-        + "\".exit-jvm = off\n";
-  }
-
-  /**
-   * Disables Pekko's Flight Recorder events unless the application configures them. Registering the
-   * events takes about 8% of the startup time.
-   */
-  private Config flightRecorder() {
-    return ValueOrigin.isReference(plan.application().getValue(FLIGHT_RECORDER))
-        ? ConfigFactory.parseString(FLIGHT_RECORDER + " = off")
-        : ConfigFactory.empty();
-  }
-
-  /**
-   * Returns the cluster roles: those of the application, plus one for each singleton or keyed
-   * service that can run on this node.
-   */
-  private Config roles() {
-    List<String> roles = new ArrayList<>(plan.application().getStringList(ROLES));
-    plan.hostings().stream()
-        .filter(hosting -> hosting.placement().isSingle())
-        .forEach(hosting -> roles.add(SingletonServices.role(hosting.contract().name())));
-    plan.hostings().stream()
-        .filter(hosting -> hosting.keyed().isPresent())
-        .forEach(hosting -> roles.add(KeyedServices.role(hosting.contract().name())));
-    return ConfigFactory.empty().withValue(ROLES, ConfigValueFactory.fromIterable(roles));
+  /** Returns the Pekko settings that the mesh needs, without the application's configuration. */
+  Config meshSettings() {
+    Config cluster =
+        BootstrapConfig.of(formation().method(), discovery())
+            .withFallback(ClusterConfig.of(cluster()));
+    return SystemConfig.of(plan, cluster, drainTimeout());
   }
 
   /** Returns the maximum total duration of a drain. */

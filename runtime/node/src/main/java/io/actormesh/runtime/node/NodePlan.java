@@ -8,6 +8,8 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.PekkoAliases;
+import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.FieldPath;
@@ -50,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record NodePlan(
     Config application,
+    ApplicationSystem system,
     NodeSettings settings,
     ConfiguredPolicies policies,
     List<Hosting<?>> hostings,
@@ -69,14 +72,18 @@ public record NodePlan(
       List<HttpRoutes> httpRoutes,
       Map<String, Map<String, HealthCheck>> checks,
       @Nullable OpenTelemetry openTelemetry) {
-    Config rawConfig =
-        OptionalModule.adjustDefaults(ClusterProfile.resolved(applicationConfig.load()));
     Findings findings = new Findings();
+    ApplicationSystem system = applicationConfig.system();
+    Config withDefaults = OptionalModule.adjustDefaults(applicationConfig.load());
+    Config rawConfig =
+        ClusterProfile.resolved(
+            PekkoAliases.apply(withDefaults, environment, system.name(), findings));
     findings.addAll(applicationConfig.checkStraySettings(rawConfig));
     LoadedSettings loaded = LoadedSettings.load(rawConfig, environment, findings);
     NodeSettings settings = loaded.settings();
     Config application = loaded.config();
     OptionalModule.check(settings, findings);
+    findings.addAll(PekkoOverrides.checkTls(settings, application));
     ConfiguredPolicies policies = ConfiguredPolicies.load(rawConfig, findings);
     if (!settings.node().faults()) {
       policies.forbidFaults(findings);
@@ -127,6 +134,7 @@ public record NodePlan(
     findings.throwIfAny();
     return new NodePlan(
         application,
+        system,
         settings,
         policies,
         hostings,

@@ -47,6 +47,7 @@ final class NodeStart {
   private final StartedParts parts;
   private final StartWithoutLogging consoleFallback = StartWithoutLogging.create();
   private volatile String currentStep = "";
+  private volatile CompletionStage<Done> guardianEnded = new CompletableFuture<>();
 
   private NodeStart(NodeAssembly assembly, StartedParts parts) {
     this.assembly = assembly;
@@ -62,6 +63,8 @@ final class NodeStart {
    * @param parts an empty collection in which the started components are registered
    */
   static CompletionStage<MeshNode> start(NodePlan plan, StartedParts parts) {
+    // Log the warnings first, because an ignored setting may explain why a port cannot be bound.
+    plan.warnings().forEach(warning -> LOG.warn("{}", warning));
     NodeStart start = new NodeStart(assemble(plan, parts), parts);
     CompletableFuture<Done> run = start.run();
     // Abort startup if the node terminates before it is ready, for example because it receives
@@ -100,7 +103,6 @@ final class NodeStart {
    * announces that the node is ready.
    */
   private CompletionStage<Done> steps() {
-    node.plan().warnings().forEach(warning -> LOG.warn("{}", warning));
     node.deploymentWarnings().forEach(warning -> LOG.warn("{}", warning));
     assembly.lifecycle().install();
     wireComponents();
@@ -112,9 +114,10 @@ final class NodeStart {
         // configuration.
         .thenCompose(joined -> runStep("load the cluster-wide policies", this::syncPolicies))
         .thenCompose(synced -> runStep("start the hosted services", node.hosting()::hostPlanned))
+        .thenCompose(hosted -> startGuardian())
         // Wait for the first health check results, so that a started node reports the actual health
         // of its services.
-        .thenCompose(hosted -> runStep("run the health checks", node.health()::whenChecked))
+        .thenCompose(started -> runStep("run the health checks", node.health()::whenChecked))
         .thenCompose(checked -> withBindTimeout(runStep("open the HTTP port", this::openIngress)))
         .thenCompose(open -> runStep("warm up", awaitWarmUp))
         .thenCompose(open -> runStep("announce readiness", this::publishReady))
@@ -176,6 +179,24 @@ final class NodeStart {
     return joined;
   }
 
+  private CompletionStage<Done> startGuardian() {
+    var factory = node.plan().system().guardian();
+    if (factory.isEmpty()) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+    return runStep(
+        "start the guardian",
+        () -> {
+          Guardian guardian =
+              Guardian.start(node.system(), () -> factory.get().apply(new MeshNode(assembly)));
+          guardianEnded = guardian.whenEnded();
+          // Leave the guardian's thread, because the next steps must not delay its messages.
+          return guardian
+              .whenStarted()
+              .thenApplyAsync(done -> done, node.system().executionContext());
+        });
+  }
+
   private CompletionStage<Done> syncPolicies() {
     return node.controller().catchUp(node.settings().policies().warnAfter());
   }
@@ -233,6 +254,10 @@ final class NodeStart {
   }
 
   private CompletionStage<Done> publishReady() {
+    if (guardianEnded.toCompletableFuture().isCompletedExceptionally()) {
+      currentStep = "run the guardian";
+      return guardianEnded;
+    }
     NodeDescriptor descriptor =
         node.descriptor(assembly.ports().http().orElse(0), assembly.admin().port());
     return node.membership()
@@ -258,6 +283,7 @@ final class NodeStart {
   }
 
   private CompletionStage<MeshNode> onStarted() {
+    guardianEnded.whenComplete((done, failure) -> assembly.lifecycle().onGuardianEnded(failure));
     return CompletableFuture.completedFuture(new MeshNode(assembly));
   }
 

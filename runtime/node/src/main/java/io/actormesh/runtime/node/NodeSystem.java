@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -34,13 +35,6 @@ import org.slf4j.LoggerFactory;
 final class NodeSystem {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeSystem.class);
-
-  /**
-   * The actor system name, which is the same for all meshes. It is not derived from {@code
-   * cluster.name}, because Pekko silently drops messages from a system with a different name. A
-   * {@code cluster.name} mismatch is instead detected separately and reported with a clear error.
-   */
-  private static final String NAME = "actormesh";
 
   /** The grace period for the event loops to finish their tasks after the links have closed. */
   private static final Duration LOOP_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
@@ -70,6 +64,7 @@ final class NodeSystem {
   NodeSystem(NodePlan plan, StartedParts started) {
     this.settings = plan.settings();
     this.config = new NodeConfig(plan);
+    config.warnings().forEach(warning -> LOG.warn("{}", warning));
     String threadPrefix = threadNamePrefix(settings);
     this.tap = new CallTap(clock()::millis, settings.admin().tapBodies());
     if (config.keepsJvmAlive()) {
@@ -89,7 +84,9 @@ final class NodeSystem {
             "actor system",
             StopPhase.ACTOR_SYSTEM,
             ActorSystem.create(
-                Behaviors.empty(), NAME, plan.state().setup(settings, config.system())),
+                plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
+                plan.system().name(),
+                SystemSerializers.setup(plan, config.system())),
             NodeSystem::terminate);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
@@ -115,8 +112,14 @@ final class NodeSystem {
             : Optional.empty();
   }
 
+  /** Terminates the actor system without running the coordinated shutdown. */
   private static CompletionStage<Done> terminate(ActorSystem<Void> system) {
-    system.terminate();
+    if (system.settings().config().getBoolean(SystemConfig.DRAIN_ON_TERMINATE)) {
+      ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+      classic.stop(classic.guardian());
+    } else {
+      system.terminate();
+    }
     return system.getWhenTerminated();
   }
 

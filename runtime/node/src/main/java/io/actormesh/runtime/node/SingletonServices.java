@@ -6,6 +6,7 @@ import io.actormesh.membership.Subscription;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.host.Host;
 import java.time.Duration;
 import java.util.Map;
@@ -104,7 +105,8 @@ final class SingletonServices {
 
   private void startManager(String service, Hosting<?> hosting) {
     ClusterSingletonManagerSettings settings =
-        ClusterSingletonManagerSettings.create(system.classicSystem())
+        ClusterSingletonManagerSettings.create(
+                PekkoDefaults.section(plan.application(), "pekko.cluster.singleton"))
             .withRole(role(service))
             .withRemovalMargin(
                 scala.jdk.javaapi.DurationConverters.toScala(

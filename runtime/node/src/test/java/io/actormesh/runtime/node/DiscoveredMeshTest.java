@@ -71,6 +71,18 @@ class DiscoveredMeshTest {
         .isInstanceOf(IOException.class);
   }
 
+  @Test
+  void joinFailureNamesBothSystemsIfTheirNamesDiffer() {
+    int port = UnusedPorts.next();
+    String timing = "discovery { required-nodes = 1, lookup-interval = 1 s }\n";
+    nodes.add(builder(List.of(port), port, timing).systemName("Shop").start());
+    MeshNodeBuilder other = builder(List.of(port), 0, timing + "discovery.join-timeout = 5 s");
+
+    assertThatThrownBy(other::start)
+        .isInstanceOf(StartException.class)
+        .hasMessageContainingAll("Actor system name mismatch", "'Shop'", "'actormesh'");
+  }
+
   private static String httpsSettings(Path folder) throws Exception {
     OpenSsl openssl = OpenSsl.in(folder);
     openssl.authority("ca");
@@ -121,6 +133,11 @@ class DiscoveredMeshTest {
 
   private static CompletableFuture<MeshNode> start(
       List<Integer> contactPorts, int adminPort, String extraSettings) {
+    return builder(contactPorts, adminPort, extraSettings).startAsync().toCompletableFuture();
+  }
+
+  private static MeshNodeBuilder builder(
+      List<Integer> contactPorts, int adminPort, String extraSettings) {
     String endpoints =
         contactPorts.stream()
             .map(port -> "{ host = \"127.0.0.1\", port = " + port + " }")
@@ -142,9 +159,7 @@ class DiscoveredMeshTest {
                     + "pekko.discovery.config.services.shop.endpoints = ["
                     + endpoints
                     + "]"))
-        .host(Greeter.CONTRACT, Greeter::create)
-        .startAsync()
-        .toCompletableFuture();
+        .host(Greeter.CONTRACT, Greeter::create);
   }
 
   private static Config settings(String text) {

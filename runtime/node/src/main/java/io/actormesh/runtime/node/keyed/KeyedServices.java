@@ -11,6 +11,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.keyed.KeyedSettings;
@@ -228,7 +229,7 @@ public final class KeyedServices {
 
   /** Starts the shard region of a service. Blocks until Pekko has started its sharding actors. */
   private ActorRef startRegion(String name, KeyedService service) {
-    Config sharding = system.settings().config().getConfig("pekko.cluster.sharding");
+    Config sharding = PekkoDefaults.section(plan.application(), "pekko.cluster.sharding");
     MoveLimit limit = new MoveLimit(settings().partitions(), plan.settings().drain().timeout());
     Config overrides =
         SHARDING_OVERRIDES.withValue(

@@ -22,10 +22,12 @@ final class ShardCoordinatorRestart {
   private final ActorSelection coordinator;
 
   ShardCoordinatorRestart(ActorSystem<?> system, String typeName) {
+    String guardian = system.settings().config().getString("pekko.cluster.sharding.guardian-name");
     this.coordinator =
         system
             .classicSystem()
-            .actorSelection("/system/sharding/" + typeName + "Coordinator/singleton/coordinator");
+            .actorSelection(
+                "/system/" + guardian + "/" + typeName + "Coordinator/singleton/coordinator");
   }
 
   void run() {

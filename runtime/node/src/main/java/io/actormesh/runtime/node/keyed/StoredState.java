@@ -10,15 +10,14 @@ import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
+import io.actormesh.runtime.state.StoredTypeBinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
-import org.apache.pekko.serialization.SerializationSetup;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerDetails;
 
 /**
@@ -27,8 +26,10 @@ import org.apache.pekko.serialization.SerializerDetails;
  * @param types the stored types, or an empty list if no service stores state
  * @param store the state store, or an empty value if no store is needed or the application has
  *     configured its own Pekko Persistence plugins
+ * @param writesTypes whether the mesh's serializer writes the types; otherwise, it only reads
+ *     values that it has written earlier
  */
-public record StoredState(List<StoredType> types, Optional<StateStore> store) {
+public record StoredState(List<StoredType> types, Optional<StateStore> store, boolean writesTypes) {
 
   private static final String JOURNAL_PLUGIN_KEY = "pekko.persistence.journal.plugin";
 
@@ -72,12 +73,21 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store) {
     boolean hasCustomJournal =
         application.hasPath(JOURNAL_PLUGIN_KEY)
             && !application.getString(JOURNAL_PLUGIN_KEY).isEmpty();
+    boolean writesTypes = application.getString("actormesh.state.serializer").equals("actormesh");
+    if (hasCustomJournal && !types.isEmpty() && !settings.state().embedded()) {
+      findings.add(
+          Finding.warning(
+              "actormesh.state.url",
+              "",
+              "this setting is ignored, because " + JOURNAL_PLUGIN_KEY + " is set",
+              "Remove one of them. See docs/how-to/migrate-a-journal.md"));
+    }
     if (types.isEmpty() || hasCustomJournal) {
-      return new StoredState(types, Optional.empty());
+      return new StoredState(types, Optional.empty(), writesTypes);
     }
     Optional<StateStore> store = ServiceLoader.load(StateStore.class).findFirst();
     check(store, settings, findings);
-    return new StoredState(types, store);
+    return new StoredState(types, store, writesTypes);
   }
 
   private static void check(Optional<StateStore> store, NodeSettings settings, Findings findings) {
@@ -125,23 +135,24 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store) {
     return store.isPresent() && settings.state().embedded();
   }
 
-  /**
-   * Returns the actor system setup, including the persistence plugin settings and the serializer.
-   */
-  public ActorSystemSetup setup(NodeSettings settings, Config system) {
-    Config persistence =
-        store
-            .map(stateStore -> stateStore.persistenceConfig(settings.state()))
-            .orElseGet(ConfigFactory::empty);
-    ActorSystemSetup setup =
-        ActorSystemSetup.create(BootstrapSetup.create(persistence.withFallback(system)));
+  /** Returns the settings of the persistence plugins, which are empty if there is no store. */
+  public Config persistenceConfig(NodeSettings settings) {
+    return store
+        .map(stateStore -> stateStore.persistenceConfig(settings.state()))
+        .orElseGet(ConfigFactory::empty);
+  }
+
+  /** Returns the serializer of the stored types, or empty if there are none. */
+  public Optional<SerializerDetails> serializer(ExtendedActorSystem system) {
     if (types.isEmpty()) {
-      return setup;
+      return Optional.empty();
     }
     List<Class<?>> classes = new ArrayList<>();
-    types.forEach(type -> classes.add(type.shape().rawType()));
-    SerializerDetails details =
-        SerializerDetails.create("actormesh-state", new StateSerializer(types), classes);
-    return setup.withSetup(SerializationSetup.create(ignored -> List.of(details)));
+    if (writesTypes) {
+      types.forEach(type -> classes.add(type.shape().rawType()));
+    }
+    return Optional.of(
+        SerializerDetails.create(
+            "actormesh-state", new StoredTypeBinding(system, new StateSerializer(types)), classes));
   }
 }

@@ -1,0 +1,113 @@
+package io.actormesh.runtime.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.membership.pekko.MeshReplicator;
+import io.actormesh.runtime.config.PekkoOverrides;
+import io.actormesh.runtime.node.keyed.KeyedServices;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.actor.CoordinatedShutdown;
+
+/**
+ * Collects all Pekko settings that a node needs. {@link PekkoOverrides} merges them with the
+ * application's configuration, and needs a rule for each key.
+ */
+final class SystemConfig {
+
+  static final String DAEMONIC = "pekko.daemonic";
+
+  static final String DRAIN_ON_TERMINATE =
+      "pekko.coordinated-shutdown.run-by-actor-system-terminate";
+
+  private static final String ROLES = "pekko.cluster.roles";
+
+  private static final String DRAIN_TIMEOUT =
+      "pekko.coordinated-shutdown.phases.before-service-unbind.timeout";
+
+  private final NodePlan plan;
+  private final Map<String, Object> values = new HashMap<>();
+
+  private SystemConfig(NodePlan plan) {
+    this.plan = plan;
+  }
+
+  /**
+   * Returns the mesh's settings, without the application's configuration.
+   *
+   * @param cluster the settings that cluster membership and discovery need
+   */
+  static Config of(NodePlan plan, Config cluster, Duration drainTimeout) {
+    SystemConfig config = new SystemConfig(plan);
+    config.configureShutdown(drainTimeout);
+    config.configureCluster();
+    return ConfigFactory.parseMap(config.values, "actormesh node settings")
+        .withFallback(plan.state().persistenceConfig(plan.settings()))
+        .withFallback(SystemSerializers.overrides(plan))
+        .withFallback(config.withReplicator(cluster));
+  }
+
+  private void configureShutdown(Duration drainTimeout) {
+    // The entire drain runs as one task in the first shutdown phase, so that phase needs at least
+    // the full drain timeout.
+    Config application = plan.application();
+    Duration phaseTimeout =
+        application.hasPath(DRAIN_TIMEOUT)
+            ? Collections.max(List.of(drainTimeout, application.getDuration(DRAIN_TIMEOUT)))
+            : drainTimeout;
+    values.put(DRAIN_TIMEOUT, phaseTimeout.toMillis() + "ms");
+    // An application with a guardian expects system.terminate() to shut down gracefully, as in
+    // Pekko. In other applications, it behaves like a crash.
+    values.put(DRAIN_ON_TERMINATE, plan.system().guardian().isPresent());
+    override(Lifecycle.FailedStart.class, "exit-jvm", false);
+    override(Lifecycle.Closed.class, "exit-jvm", false);
+    override(Lifecycle.GuardianFailed.class, "exit-code", 1);
+    // Pekko uses daemon threads, so that a stuck actor system cannot prevent the JVM from exiting.
+    // ProcessHold keeps the JVM alive while the node runs.
+    values.put(DAEMONIC, true);
+    // Registering Pekko's Flight Recorder events takes about 8% of the startup time.
+    values.put("pekko.java-flight-recorder.enabled", false);
+  }
+
+  private void override(
+      Class<? extends CoordinatedShutdown.Reason> reason, String key, Object value) {
+    values.put(
+        "pekko.coordinated-shutdown.reason-overrides.\"" + reason.getName() + "\"." + key, value);
+  }
+
+  private void configureCluster() {
+    // Joiner contacts the seed nodes. Pekko would otherwise start a second join process.
+    values.put("pekko.cluster.seed-nodes", List.of());
+    // The node has a role for each singleton or keyed service that can run on it.
+    List<String> roles = new ArrayList<>(plan.application().getStringList(ROLES));
+    for (Hosting<?> hosting : plan.hostings()) {
+      if (hosting.placement().isSingle()) {
+        roles.add(SingletonServices.role(hosting.contract().name()));
+      }
+      if (hosting.keyed().isPresent()) {
+        roles.add(KeyedServices.role(hosting.contract().name()));
+        // Replicate shard locations to a simple majority of the nodes, even in a small cluster.
+        values.put("pekko.cluster.sharding.distributed-data.majority-min-cap", 0);
+      }
+    }
+    values.put(ROLES, roles);
+  }
+
+  /**
+   * Moves the mesh's Distributed Data settings to a separate replicator, unless the node may have
+   * to exchange its data with nodes of an earlier release.
+   */
+  private Config withReplicator(Config cluster) {
+    String shared = MeshReplicator.PEKKO_SECTION;
+    if (plan.system().hasDefaultName()) {
+      // Every node needs the registry and the policies.
+      return cluster.withValue(shared + ".role", ConfigValueFactory.fromAnyRef(""));
+    }
+    return cluster.withoutPath(shared).withValue(MeshReplicator.SECTION, cluster.getValue(shared));
+  }
+}
