@@ -260,7 +260,15 @@ class PekkoSettingsTest {
             Optional.of(Placement.keyed("key")),
             (clients, key) -> Tally.create());
     NodePlan plan =
-        NodePlan.of(application, environment, List.of(keyed), Map.of(), List.of(), Map.of(), null);
+        NodePlan.of(
+            application,
+            environment,
+            List.of(keyed),
+            Map.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            null);
     NodeConfig config = new NodeConfig(plan);
     List<Finding> warnings =
         Stream.concat(plan.warnings().stream(), config.warnings().stream())
