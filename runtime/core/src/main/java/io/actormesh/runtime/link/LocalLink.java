@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Ticker;
+import io.netty.buffer.ByteBuf;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,13 @@ public final class LocalLink implements Link {
 
   @Override
   public void send(OutboundCall call) {
+    // A call has a payload if its endpoint is remote, as when a closed link stands in for a node
+    // that has left.
+    ByteBuf payload = call.takePayload();
+    if (payload != null) {
+      payload.release();
+    }
+
     if (closed) {
       CallCompletion.failed(call, LinkFailure.CLOSED, false, "The node is leaving the cluster");
       return;

@@ -30,7 +30,8 @@ public abstract class OutboundCall extends OutboundSlot {
 
   /**
    * Returns the encoded message. Once {@link Link#send} is called, the link owns the buffer and
-   * always releases it. Returns null for a local link, which uses {@link #localMessage()} instead.
+   * always releases it. Returns null for a local endpoint, whose link uses {@link #localMessage()}
+   * instead.
    */
   public abstract @Nullable ByteBuf takePayload();
 

@@ -80,6 +80,14 @@ class LocalLinkTest {
     assertThat(send(localCall("x")).outcomes()).containsExactly("CLOSED not started");
   }
 
+  @Test
+  void releasesPayloadOfCallThatWasEncodedForRemoteEndpoint() {
+    link.close();
+    TestCall call = TestCall.echo("x");
+
+    assertThat(send(call).takePayload()).isNull();
+  }
+
   private TestCall send(TestCall call) {
     link.send(call);
     return call;
