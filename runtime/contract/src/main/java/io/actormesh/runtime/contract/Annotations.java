@@ -16,6 +16,8 @@ final class Annotations {
   static final String JSON_CREATOR = "com.fasterxml.jackson.annotation.JsonCreator";
   static final String JSON_PROPERTY = "com.fasterxml.jackson.annotation.JsonProperty";
 
+  static final String JSON_VALUE = "com.fasterxml.jackson.annotation.JsonValue";
+
   private Annotations() {}
 
   /** Returns the annotations of all given elements. Null elements are skipped. */

@@ -32,6 +32,10 @@ final class ContractFindings {
     }
   }
 
+  boolean isEmpty() {
+    return findings.isEmpty();
+  }
+
   void throwIfAny(String service) {
     if (!findings.isEmpty()) {
       throw new ContractException(service, findings);

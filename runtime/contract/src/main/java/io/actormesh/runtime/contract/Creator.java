@@ -42,7 +42,10 @@ record Creator(
                 method ->
                     Modifier.isStatic(method.getModifiers()) && method.getReturnType() == type);
     List<Executable> annotated =
-        Stream.concat(constructors.stream(), factories).filter(Creator::isAnnotated).toList();
+        Stream.concat(constructors.stream(), factories)
+            .filter(Creator::isAnnotated)
+            .filter(each -> !isDelegating(each))
+            .toList();
     return (annotated.isEmpty() ? constructors : annotated)
         .stream()
             .filter(Creator::isDeclared)
@@ -68,6 +71,19 @@ record Creator(
     return Annotations.attribute(Annotations.of(executable), Annotations.JSON_CREATOR, "mode")
         .filter(mode -> !mode.toString().equals("DISABLED"))
         .isPresent();
+  }
+
+  /** Returns whether a creator, such as {@code parse(String)}, takes a JSON value, not a field. */
+  private static boolean isDelegating(Executable executable) {
+    if (executable.getParameterCount() != 1) {
+      return false;
+    }
+    return Annotations.attribute(Annotations.of(executable), Annotations.JSON_CREATOR, "mode")
+            .filter(mode -> mode.toString().equals("DELEGATING"))
+            .isPresent()
+        || Stream.of(executable.getDeclaringClass().getMethods())
+            .anyMatch(
+                method -> Annotations.contain(Annotations.of(method), Annotations.JSON_VALUE));
   }
 
   private static Optional<Creator> match(Executable executable, List<ClassField> fields) {

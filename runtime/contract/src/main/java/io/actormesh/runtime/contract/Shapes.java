@@ -1,6 +1,10 @@
 package io.actormesh.runtime.contract;
 
+import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -33,6 +37,18 @@ public final class Shapes {
     Set<Shape> found = new LinkedHashSet<>();
     collect(shape, found);
     return found;
+  }
+
+  /**
+   * Returns the shape of a type that is not part of a contract, such as the result of a getter, or
+   * empty if a stored value could not have that type.
+   */
+  public static Optional<Shape> of(Type type) {
+    ContractFindings findings = new ContractFindings();
+    ShapeReader reader = new ShapeReader(new Subtypes(List.of(), List.of()), findings);
+    Optional<Shape> shape = reader.read(type, Map.of(), type.getTypeName());
+    reader.checkRecursion();
+    return findings.isEmpty() ? shape : Optional.empty();
   }
 
   private static void collect(Shape shape, Set<Shape> found) {
