@@ -71,6 +71,10 @@ public final class JavadocProcessor extends AbstractProcessor {
     ElementKind kind = type.getKind();
     if (kind == ElementKind.RECORD || kind == ElementKind.ENUM || kind == ElementKind.INTERFACE) {
       read(type, descriptions);
+    } else if (kind == ElementKind.CLASS && ClassJavadoc.isDataClass(type)) {
+      read(type, descriptions);
+      ClassJavadoc.ofFields(type, processingEnv.getElementUtils())
+          .forEach((field, text) -> descriptions.put(binaryName(type) + "#" + field, text));
     }
     for (Element inner : type.getEnclosedElements()) {
       if (inner instanceof TypeElement nested) {
@@ -85,13 +89,17 @@ public final class JavadocProcessor extends AbstractProcessor {
     if (comment == null) {
       return;
     }
-    String name = elements.getBinaryName(type).toString();
+    String name = binaryName(type);
     JavadocText text = JavadocText.of(comment);
     if (!text.body().isEmpty()) {
       descriptions.put(name, text.body());
     }
     text.parameters()
         .forEach((parameter, description) -> descriptions.put(name + "#" + parameter, description));
+  }
+
+  private String binaryName(TypeElement type) {
+    return processingEnv.getElementUtils().getBinaryName(type).toString();
   }
 
   private void write(TypeElement topLevelType, Map<String, String> descriptions)

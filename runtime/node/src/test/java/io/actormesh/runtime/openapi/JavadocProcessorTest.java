@@ -30,7 +30,7 @@ class JavadocProcessorTest {
       package sample;
       import java.util.List;
       import org.apache.pekko.actor.typed.ActorRef;
-      /** Not a record: not kept. */
+      /** Only encloses other types: not kept. */
       public final class Bakery {
         /** Bakes &amp; sells: <b>bread</b> = {@code List<Bread>}. */
         public sealed interface Command {}
@@ -45,7 +45,22 @@ class JavadocProcessorTest {
          */
         public record Bake(String flour, ActorRef<Bread> replyTo) implements Command {}
         /** @param grams its weight */
-        public record Bread(int grams) {}
+        public record Bread(int grams, Oven oven) {}
+        public abstract static class Appliance {
+          /** The manufacturer. */
+          public String brand;
+        }
+        /** A kind of oven. */
+        public static final class Oven extends Appliance {
+          public final int watts;
+          private int degrees;
+          /** @param watts the rated power */
+          public Oven(int watts) { this.watts = watts; }
+          /** The current temperature. */
+          public int getDegrees() { return degrees; }
+          /** Whether it is ready. */
+          public boolean isHot() { return degrees > 200; }
+        }
         public record Plain(int a) {}
       }
       """;
@@ -103,7 +118,7 @@ class JavadocProcessorTest {
   }
 
   @Test
-  void openApiDocumentContainsJavadocOfRecordsAndComponents() throws Exception {
+  void openApiDocumentContainsJavadocOfTypesAndTheirFields() throws Exception {
     Path classes = folder.resolve("classes");
     String diagnostics = compile(classes, "-processor", JavadocProcessor.class.getName());
     assertThat(diagnostics).isEmpty();
@@ -118,6 +133,13 @@ class JavadocProcessorTest {
         .isEqualTo("Bakes & sells: bread = List<Bread>.");
     assertThat(document.at("/components/schemas/Bread/properties/grams/description").asText())
         .isEqualTo("its weight");
+    assertThat(document.at("/components/schemas/Oven").findValuesAsText("description"))
+        .containsExactly(
+            "A kind of oven.",
+            "The manufacturer.",
+            "the rated power",
+            "The current temperature.",
+            "Whether it is ready.");
   }
 
   @Test
