@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.actormesh.runtime.contract.CompositeShape;
 import java.util.Locale;
 import java.util.Set;
 
@@ -30,6 +31,9 @@ final class FieldProblem extends RuntimeException {
   private final String problem;
   private String path = "";
 
+  /** Whether the description is known to contain no part of a value. */
+  private boolean valueFree;
+
   FieldProblem(CodecException.Problem kind, String problem) {
     super(problem, null, false, false);
     this.kind = kind;
@@ -45,6 +49,12 @@ final class FieldProblem extends RuntimeException {
   }
 
   static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
+    FieldProblem problem = describeUnknownSubtype(actual, expected);
+    problem.valueFree = true;
+    return problem;
+  }
+
+  private static FieldProblem describeUnknownSubtype(Class<?> actual, Class<?> expected) {
     if (expected.isSealed() || !expected.isAssignableFrom(actual)) {
       return unwritable(
           actual.getSimpleName() + " is not a permitted subtype of " + expected.getSimpleName());
@@ -67,6 +77,17 @@ final class FieldProblem extends RuntimeException {
   /** Converts an exception that a library or a user's record threw during encoding. */
   static FieldProblem whileWriting(Exception thrown) {
     return thrown instanceof FieldProblem existing ? existing : unwritable(reason(thrown));
+  }
+
+  /** Converts an exception from a constructor, which may validate its arguments. */
+  static FieldProblem rejectedBy(CompositeShape shape, RuntimeException cause) {
+    return unreadable("rejected by " + shape + ": " + reason(cause));
+  }
+
+  /** Returns a copy without the path and description, which can quote map keys and values. */
+  FieldProblem redacted() {
+    return new FieldProblem(
+        kind, valueFree ? problem : "invalid value (not shown, because JSON omits this field)");
   }
 
   /** Prepends the name of a record component to the path. */

@@ -26,7 +26,7 @@ final class JacksonMap extends JacksonValue {
       if (entry.getKey() == null) {
         throw FieldProblem.unwritable("map key must not be null");
       }
-      String key = MapKeyText.write(entry.getKey());
+      String key = keys.text(entry.getKey());
       try {
         out.writeFieldName(key);
         value.writeNonNull(out, entry.getValue());

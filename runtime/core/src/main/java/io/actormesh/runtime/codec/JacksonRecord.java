@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.FormerNames;
-import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes records as objects. */
+/** Encodes records as CBOR maps. */
 final class JacksonRecord extends JacksonValue {
   /**
    * The marker for a field that has not been read. Null cannot be the marker because it is a valid
@@ -24,7 +23,7 @@ final class JacksonRecord extends JacksonValue {
   static final Object UNREAD = new Object();
 
   private final CompositeShape shape;
-  private final JacksonFormat format;
+
   private final Component[] components;
   private final SerializedString[] names;
   private final Map<String, Integer> positions = new HashMap<>();
@@ -32,7 +31,7 @@ final class JacksonRecord extends JacksonValue {
 
   JacksonRecord(CompositeShape shape, JacksonFormat format) {
     this.shape = shape;
-    this.format = format;
+
     this.components = shape.components().toArray(Component[]::new);
     this.names = new SerializedString[components.length];
     for (int i = 0; i < components.length; i++) {
@@ -61,19 +60,14 @@ final class JacksonRecord extends JacksonValue {
       try {
         writeComponent(out, i, shape.value(record, i));
       } catch (IOException | RuntimeException thrown) {
-        throw FieldProblem.whileWriting(thrown).inField(components[i].name());
+        throw SecretFields.inComponent(FieldProblem.whileWriting(thrown), shape, i);
       }
     }
     out.writeEndObject();
   }
 
   private void writeComponent(JsonGenerator out, int i, @Nullable Object value) throws IOException {
-    // Empty collections are written in JSON for readability but are omitted in CBOR.
-    boolean omitted =
-        format != JacksonFormat.JSON
-            ? AbsentValues.isAbsent(value)
-            : value == null || (values[i].acceptsNull() && AbsentValues.isAbsent(value));
-    if (!omitted && value != null) {
+    if (value != null && !AbsentValues.isAbsent(value)) {
       out.writeFieldName(names[i]);
       values[i].write(out, value);
     }
@@ -84,14 +78,6 @@ final class JacksonRecord extends JacksonValue {
     @Nullable Object[] fields = newFieldArray();
     readFields(in, fields);
     return create(applyDefaults(fields));
-  }
-
-  Object readMember(JsonParser in, String name) {
-    try {
-      return read(in);
-    } catch (IOException | RuntimeException thrown) {
-      throw FieldProblem.whileReading(thrown).inField(name);
-    }
   }
 
   /** Returns a new array for the field values, with every entry set to {@link #UNREAD}. */
@@ -110,7 +96,8 @@ final class JacksonRecord extends JacksonValue {
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       int position = position(name, next);
       if (position < 0) {
-        skip(in, name);
+        in.nextToken();
+        in.skipChildren();
       } else {
         readField(in, fields, position);
         next = position + 1;
@@ -119,17 +106,12 @@ final class JacksonRecord extends JacksonValue {
     expect(in, JsonToken.END_OBJECT, "a field name");
   }
 
-  /**
-   * Replaces each unread field with its default value. Fails if a required field is missing from
-   * JSON input.
-   */
+  /** Replaces each unread field with its default value. */
   @Nullable Object[] applyDefaults(@Nullable Object[] fields) {
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == UNREAD) {
-        if (format == JacksonFormat.JSON && components[i].required()) {
-          throw FieldProblem.unreadable("missing").inField(components[i].name());
-        }
-        fields[i] = AbsentValues.missingValue(shape, i, format == JacksonFormat.JSON);
+
+        fields[i] = AbsentValues.defaultValue(components[i].shape());
       }
     }
     return fields;
@@ -145,53 +127,26 @@ final class JacksonRecord extends JacksonValue {
     return next < components.length && components[next].name().equals(name) ? next : position(name);
   }
 
-  private void skip(JsonParser in, String name) throws IOException {
-    if (format == JacksonFormat.JSON) {
-      throw FieldProblem.unreadable("unknown field").inField(FieldProblem.sanitize(name));
-    }
-    in.nextToken();
-    in.skipChildren();
-  }
-
   private void readField(JsonParser in, @Nullable Object[] fields, int i) {
     try {
       if (fields[i] != UNREAD) {
         throw FieldProblem.unreadable("duplicate field");
       }
       boolean isNull = in.nextToken() == JsonToken.VALUE_NULL;
-      fields[i] = isNull && !values[i].acceptsNull() ? valueForNull(i) : values[i].read(in);
+      fields[i] =
+          isNull && !values[i].acceptsNull()
+              ? AbsentValues.defaultValue(components[i].shape())
+              : values[i].read(in);
     } catch (IOException | RuntimeException thrown) {
-      throw FieldProblem.whileReading(thrown).inField(components[i].name());
+      throw SecretFields.inComponent(FieldProblem.whileReading(thrown), shape, i);
     }
-  }
-
-  private @Nullable Object valueForNull(int i) {
-    Shape componentShape = components[i].shape();
-    boolean rejected =
-        format == JacksonFormat.JSON
-            && (components[i].required()
-                || shape.declaration(i).nonNull()
-                || AbsentValues.defaultValue(componentShape) != null);
-    if (rejected) {
-      throw FieldProblem.unreadable("must not be null");
-    }
-    return AbsentValues.defaultValue(componentShape);
   }
 
   private Object create(@Nullable Object[] fields) {
     try {
       return shape.create(fields);
     } catch (RuntimeException e) {
-      throw constructorFailure(shape, e);
+      throw SecretFields.rejectedBy(shape, e);
     }
-  }
-
-  /**
-   * Converts an exception from a record's constructor, which may validate its arguments, to a
-   * decoding error.
-   */
-  static FieldProblem constructorFailure(CompositeShape shape, RuntimeException cause) {
-    return FieldProblem.unreadable(
-        "rejected by " + shape.rawType().getSimpleName() + ": " + FieldProblem.reason(cause));
   }
 }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class JacksonUnion extends JacksonValue {
   private final UnionShape shape;
-  private final Map<String, JacksonRecord> byName = new HashMap<>();
+  private final Map<String, JacksonValue> byName = new HashMap<>();
   private final Map<Class<?>, Named> byClass = new HashMap<>();
 
-  private record Named(String name, JacksonRecord value) {}
+  private record Named(String name, JacksonValue value) {}
 
   JacksonUnion(UnionShape shape) {
     this.shape = shape;
@@ -31,7 +31,7 @@ final class JacksonUnion extends JacksonValue {
    * use. This is separate from the constructor because the types can be recursive: a record can
    * have a field of the interface type.
    */
-  void init(List<JacksonRecord> members, JacksonFormat format) {
+  void init(List<JacksonValue> members, JacksonFormat format) {
     for (int i = 0; i < members.size(); i++) {
       UnionShape.Member member = shape.members().get(i);
       byName.put(member.name(), members.get(i));
@@ -64,17 +64,25 @@ final class JacksonUnion extends JacksonValue {
       throw unexpected(in, expected());
     }
     String name = in.nextFieldName();
-    @Nullable JacksonRecord member = name == null ? null : byName.get(name);
+    @Nullable JacksonValue member = name == null ? null : byName.get(name);
     if (member == null) {
       String actual = name == null ? "none" : FieldProblem.quote(name);
       throw FieldProblem.unreadable("expected " + expected() + ", found " + actual);
     }
     in.nextToken();
-    Object value = member.readMember(in, name);
+    Object value = readMember(in, member, name);
     if (in.nextToken() != JsonToken.END_OBJECT) {
       throw FieldProblem.unreadable("expected " + expected() + ", found more than one field");
     }
     return value;
+  }
+
+  private static Object readMember(JsonParser in, JacksonValue member, String name) {
+    try {
+      return member.read(in);
+    } catch (IOException | RuntimeException thrown) {
+      throw FieldProblem.whileReading(thrown).inField(name);
+    }
   }
 
   private String expected() {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the Jackson encoder and decoder for a shape. The result is cached for records and sealed
+ * Creates the CBOR encoder and decoder for a shape. The result is cached for records and sealed
  * interfaces.
  */
 final class JacksonValues {
@@ -70,7 +70,7 @@ final class JacksonValues {
     }
     JacksonUnion value = new JacksonUnion(shape);
     cache.put(shape, value);
-    value.init(shape.members().stream().map(member -> record(member.shape())).toList(), format);
+    value.init(shape.members().stream().map(member -> of(member.shape())).toList(), format);
     return value;
   }
 }

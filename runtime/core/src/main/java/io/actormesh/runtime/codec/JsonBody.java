@@ -2,7 +2,6 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import java.io.IOException;
 import java.util.Arrays;
@@ -13,16 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class JsonBody {
   private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
-  private final JacksonRecord message;
+  private final JsonObject message;
   private final List<Component> components;
   private final List<String> names;
-  private final List<JacksonValue> values;
 
-  JsonBody(CompositeShape shape, JacksonValues codecs) {
-    this.message = codecs.record(shape);
-    this.components = shape.components();
+  JsonBody(JsonObject message) {
+    this.message = message;
+    this.components = message.mapping().shape().components();
     this.names = components.stream().map(Component::name).toList();
-    this.values = components.stream().map(component -> codecs.of(component.shape())).toList();
   }
 
   /** Reads the body into the fields. The path of an error is relative to the body. */
@@ -36,7 +33,7 @@ final class JsonBody {
         message.readFields(in, fields);
       } else if (in.currentToken() != JsonToken.VALUE_NULL) {
         int position = names.indexOf(binding.body().get());
-        fields[position] = values.get(position).read(in);
+        fields[position] = message.codecOf(position).read(in);
       }
       if (in.nextToken() != null) {
         throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
@@ -48,7 +45,9 @@ final class JsonBody {
   void checkPresent(@Nullable Object[] fields, JsonBinding binding) {
     if (binding.body().isPresent()) {
       int position = names.indexOf(binding.body().get());
-      if (fields[position] == JacksonRecord.UNREAD && components.get(position).required()) {
+      if (fields[position] == JacksonRecord.UNREAD
+          && (components.get(position).required()
+              || message.mapping().components().get(position).required())) {
         throw FieldProblem.unreadable("the request body is missing");
       }
     }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * as an object with a single field: {@code {"card": {"number": "…"}}}. Fields that are {@code
  * Optional}, {@code @Nullable} or collections may be omitted. An {@code Optional} of an {@code
  * Optional} distinguishes an omitted field from an explicit null. Replies omit null fields and
- * empty optionals.
+ * empty optionals. Jackson annotations change these rules; see {@link ObjectMapping}.
  *
  * <p>This class is thread-safe. One instance serves all contracts of a node.
  */
@@ -34,7 +33,7 @@ public final class JsonMessages {
   private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
   private record JsonCodecs(
-      JacksonRecord message,
+      JsonObject message,
       JsonBody body,
       JsonParameters parameters,
       @Nullable JacksonValue reply,
@@ -117,7 +116,8 @@ public final class JsonMessages {
       codecs.body().readInto(fields, json, binding);
       codecs.parameters().readInto(fields, parameters, binding);
       codecs.body().checkPresent(fields, binding);
-      return create(operation, codecs.message().applyDefaults(fields), replyTo, argument);
+      codecs.message().applyDefaults(fields);
+      return create(operation, fields, replyTo, argument);
     } catch (IOException | RuntimeException thrown) {
       throw toJsonProblem(thrown);
     }
@@ -131,11 +131,15 @@ public final class JsonMessages {
   public byte[] writeReply(Operation<?> operation, Object reply) {
     JacksonValue type = codecsFor(operation).reply();
     if (type == null) {
-      throw FieldProblem.unwritable(
-              "the operation has no single reply because it is one-way or replies with a stream")
-          .toCodecException();
+      throw noSingleReply();
     }
     return write(type, reply);
+  }
+
+  static CodecException noSingleReply() {
+    return FieldProblem.unwritable(
+            "the operation has no single reply because it is one-way or replies with a stream")
+        .toCodecException();
   }
 
   /**
@@ -146,7 +150,7 @@ public final class JsonMessages {
   public byte[] writeValue(Shape shape, Object value) {
     JacksonValue type = codecsByShape.get(shape);
     if (type == null) {
-      type = codecsByShape.computeIfAbsent(shape, new JacksonValues(JacksonFormat.JSON)::of);
+      type = codecsByShape.computeIfAbsent(shape, new JsonValues(JsonTarget.REPLY)::of);
     }
     return write(type, value);
   }
@@ -188,7 +192,8 @@ public final class JsonMessages {
   }
 
   /**
-   * Writes a message without its reply ref, in the format that {@link #read} accepts.
+   * Writes a message without its reply ref, in the format that {@link #read} accepts. The result
+   * includes write-only fields, so use {@link DiagnosticJson} to show a real message.
    *
    * @throws CodecException if the message cannot be encoded; the exception names the field
    */
@@ -197,11 +202,11 @@ public final class JsonMessages {
   }
 
   /**
-   * Returns the JSON encoding of a value after verifying that it can be decoded. Throws an
+   * Returns the JSON of a value in a request, after verifying that it can be decoded. Throws an
    * exception if decoding fails.
    */
-  static byte[] sample(Shape shape, Object value) {
-    JacksonValue type = new JacksonValues(JacksonFormat.JSON).of(shape);
+  static byte[] requestSample(Shape shape, Object value) {
+    JacksonValue type = new JsonValues(JsonTarget.REQUEST).of(shape);
     byte[] written = write(type, value);
     try (JsonParser in = StrictJson.parser(written)) {
       in.nextToken();
@@ -220,15 +225,16 @@ public final class JsonMessages {
   }
 
   private static JsonCodecs build(Operation<?> operation) {
-    JacksonValues values = new JacksonValues(JacksonFormat.JSON);
-    CompositeShape message = operation.message();
+    JsonValues requests = new JsonValues(JsonTarget.REQUEST);
+    JsonValues replies = new JsonValues(JsonTarget.REPLY);
+    JsonObject message = requests.message(operation.message());
     return new JsonCodecs(
-        values.record(message),
-        new JsonBody(message, values),
-        new JsonParameters(message),
-        operation.reply().map(values::of).orElse(null),
-        operation.replyElement().map(values::of).orElse(null),
-        operation.argumentElement().map(values::of).orElse(null));
+        message,
+        new JsonBody(message),
+        new JsonParameters(message.mapping()),
+        operation.reply().map(replies::of).orElse(null),
+        operation.replyElement().map(replies::of).orElse(null),
+        operation.argumentElement().map(requests::of).orElse(null));
   }
 
   private static <C> C create(
@@ -241,7 +247,7 @@ public final class JsonMessages {
           ? operation.create(fields, replyTo)
           : operation.create(fields, replyTo, argument);
     } catch (RuntimeException rejected) {
-      throw JacksonRecord.constructorFailure(operation.message(), rejected);
+      throw FieldProblem.rejectedBy(operation.message(), rejected);
     }
   }
 

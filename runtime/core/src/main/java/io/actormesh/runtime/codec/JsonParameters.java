@@ -1,6 +1,7 @@
 package io.actormesh.runtime.codec;
 
-import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import java.util.Collections;
@@ -15,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Sets message fields from path and query parameters, headers and cookies. */
 final class JsonParameters {
   private final List<Component> components;
+  private final List<JsonField> jsonFields;
   private final List<Optional<MapKeyText>> parsers;
 
-  JsonParameters(CompositeShape message) {
-    this.components = message.components();
+  JsonParameters(ObjectMapping message) {
+    this.components = message.shape().components();
+    this.jsonFields = message.components();
     this.parsers = components.stream().map(component -> parserFor(component.shape())).toList();
   }
 
@@ -29,8 +32,8 @@ final class JsonParameters {
     }
     parameters.forEach(
         (name, values) -> {
+          int position = position(name);
           try {
-            int position = position(name);
             if (fields[position] != JacksonRecord.UNREAD) {
               throw FieldProblem.unreadable("specified both in the body and as a parameter");
             }
@@ -48,7 +51,7 @@ final class JsonParameters {
                     ? value(shape, parser, values)
                     : headerValue(shape, parser, values, header);
           } catch (FieldProblem problem) {
-            throw problem.inField(FieldProblem.sanitize(name));
+            throw problem.inField(jsonFields.get(position).name());
           }
         });
   }
@@ -61,10 +64,13 @@ final class JsonParameters {
       String header = binding.headers().get(name);
       if (header != null && fields[i] != JacksonRecord.UNREAD) {
         throw FieldProblem.unreadable("not allowed in the body; send it in the " + header)
-            .inField(name);
+            .inField(jsonFields.get(i).name());
       }
-      if (header != null && components.get(i).required() && !parameters.containsKey(name)) {
-        throw FieldProblem.unreadable("the " + header + " is missing").inField(name);
+      if (header != null
+          && (components.get(i).required() || jsonFields.get(i).required())
+          && !parameters.containsKey(name)) {
+        throw FieldProblem.unreadable("the " + header + " is missing")
+            .inField(jsonFields.get(i).name());
       }
     }
   }
@@ -90,11 +96,7 @@ final class JsonParameters {
     if (shape instanceof Shape.Items items) {
       return expected(items.element(), items.rawType() == Set.class ? "distinct values" : "values");
     }
-    return count
-        + ", "
-        + (shape instanceof Shape.Constants constants
-            ? Expected.constant(constants)
-            : Expected.text((Shape.Scalar) shape));
+    return count + ", " + JsonText.expected(shape);
   }
 
   private int position(String name) {
@@ -103,7 +105,7 @@ final class JsonParameters {
         return i;
       }
     }
-    throw FieldProblem.unreadable("unknown parameter");
+    throw FieldProblem.unreadable("unknown parameter").inField(FieldProblem.sanitize(name));
   }
 
   private static Object value(Shape shape, MapKeyText parser, List<String> values) {
@@ -121,14 +123,7 @@ final class JsonParameters {
   }
 
   private static Object read(MapKeyText parser, String input) {
-    Object value = parser.read(input);
-    boolean finite =
-        !(value instanceof Double || value instanceof Float)
-            || Double.isFinite(((Number) value).doubleValue());
-    if (!finite) {
-      throw FieldProblem.unreadable("expected a finite number");
-    }
-    return value;
+    return JsonText.requireFinite(parser.read(input));
   }
 
   /**
@@ -139,12 +134,7 @@ final class JsonParameters {
     if (shape instanceof Shape.Maybe maybe) {
       return parserFor(maybe.value());
     }
-    Shape single = shape instanceof Shape.Items items ? items.element() : shape;
-    boolean hasText =
-        single instanceof Shape.Constants
-            || (single instanceof Shape.Scalar
-                && ScalarText.parserFor(single.rawType()).isPresent());
-    return hasText ? Optional.of(MapKeyText.of(single)) : Optional.empty();
+    return JsonText.parser(shape instanceof Shape.Items items ? items.element() : shape);
   }
 
   private static Set<Object> toSet(List<Object> elements) {

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Generates example messages and replies as JSON. Each example is parsed again to verify that the
- * ingress accepts it. A record whose constructor rejects every sample has no example. This class is
- * thread-safe and is not used on the request path.
+ * Generates example messages and replies as JSON. Each example of a request is parsed again to
+ * verify that the ingress accepts it. A record whose constructor rejects every sample has no
+ * example. This class is thread-safe and is not used on the request path.
  */
 public final class JsonSamples {
   /**
@@ -29,9 +29,15 @@ public final class JsonSamples {
     return firstValid(round -> message(operation, new SampleValues(round)));
   }
 
-  /** Returns an example reply or stream element of the given shape. */
+  /** Returns an example of a reply, of a part of it, or of an element of a streamed reply. */
   public Optional<byte[]> value(Shape shape) {
-    return firstValid(round -> JsonMessages.sample(shape, new SampleValues(round).value(shape)));
+    return firstValid(round -> json.writeValue(shape, new SampleValues(round).value(shape)));
+  }
+
+  /** Returns an example of a component of a message, or of an element of a streamed argument. */
+  public Optional<byte[]> requestValue(Shape shape) {
+    return firstValid(
+        round -> JsonMessages.requestSample(shape, new SampleValues(round).value(shape)));
   }
 
   private <C> byte[] message(Operation<C> operation, SampleValues samples) {

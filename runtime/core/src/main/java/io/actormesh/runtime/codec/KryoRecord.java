@@ -58,7 +58,7 @@ class KryoRecord extends KryoValue {
           count++;
         }
       } catch (RuntimeException thrown) {
-        throw KryoCalls.whileWriting(thrown).inField(components[i].name());
+        throw SecretFields.inComponent(KryoCalls.whileWriting(thrown), shape, i);
       }
     }
     // The count fits in one byte because a record has at most 255 components. The buffer is fetched
@@ -103,7 +103,7 @@ class KryoRecord extends KryoValue {
     try {
       return shape.create(fields);
     } catch (RuntimeException rejected) {
-      throw JacksonRecord.constructorFailure(shape, rejected);
+      throw SecretFields.rejectedBy(shape, rejected);
     }
   }
 
@@ -157,7 +157,7 @@ class KryoRecord extends KryoValue {
               : values[i].read(kryo, in);
       fields[i] = optional[i] ? wrapOptional(i, value) : value;
     } catch (RuntimeException thrown) {
-      throw FieldProblem.whileReading(thrown).inField(components[i].name());
+      throw SecretFields.inComponent(FieldProblem.whileReading(thrown), shape, i);
     }
   }
 

@@ -19,6 +19,11 @@ interface MapKeyText {
    */
   Object read(String text);
 
+  /** Returns the text form of a value. */
+  default String text(Object value) {
+    return write(value);
+  }
+
   static MapKeyText of(Shape key) {
     return key instanceof Shape.Constants constants
         ? new Constants(constants)

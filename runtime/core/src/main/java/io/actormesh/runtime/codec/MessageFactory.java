@@ -20,7 +20,7 @@ final class MessageFactory {
           ? operation.create(fields, replyTo)
           : operation.create(fields, replyTo, argument);
     } catch (RuntimeException rejected) {
-      throw JacksonRecord.constructorFailure(operation.message(), rejected).toCodecException();
+      throw SecretFields.rejectedBy(operation.message(), rejected).toCodecException();
     }
   }
 }

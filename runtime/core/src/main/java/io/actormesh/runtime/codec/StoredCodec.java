@@ -37,12 +37,12 @@ public final class StoredCodec {
   }
 
   /**
-   * Returns a value as JSON, in the format used for HTTP clients.
+   * Returns a value as JSON for operators, in the format of {@link DiagnosticJson}.
    *
    * @throws CodecException if the value cannot be encoded
    */
   public String toJson(Object stored) {
-    byte[] json = JsonMessages.write(new JacksonValues(JacksonFormat.JSON).of(shape), stored);
+    byte[] json = JsonMessages.write(new JsonValues(JsonTarget.DIAGNOSTIC).of(shape), stored);
     return new String(json, StandardCharsets.UTF_8);
   }
 }

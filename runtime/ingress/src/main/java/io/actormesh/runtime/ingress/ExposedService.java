@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.codec.mapping.MappingCheck;
+import io.actormesh.runtime.codec.mapping.MappingProblem;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.route.RequestMapping;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A service that is exposed over HTTP. Each operation has a default route, {@code POST
@@ -27,6 +31,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ExposedService<C> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ExposedService.class);
 
   private final ServiceContract<C> contract;
   private final List<Route<C>> routes;
@@ -47,7 +53,8 @@ public final class ExposedService<C> {
   /**
    * Exposes a service with the default routes and the declared routes.
    *
-   * @throws RouteException if any route is invalid; the exception lists all problems
+   * @throws RouteException if any route is invalid, or if the Jackson annotations of a type
+   *     conflict or cannot hide its data; the exception lists all problems
    */
   public static <C> ExposedService<C> of(ServiceContract<C> contract, IngressRoutes<C> declared) {
     RouteFindings findings = new RouteFindings();
@@ -62,8 +69,21 @@ public final class ExposedService<C> {
     routes.addAll(builder.routes());
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
+    checkJsonMapping(contract, routes, findings);
     findings.throwIfAny(subject);
     return new ExposedService<>(contract, List.copyOf(routes), builder.events());
+  }
+
+  private static <C> void checkJsonMapping(
+      ServiceContract<C> contract, List<Route<C>> routes, RouteFindings findings) {
+    MappingCheck check = MappingCheck.of(routes.stream().map(Route::operation).toList());
+    for (MappingProblem error : check.errors()) {
+      findings.setCurrentRoute(error.where());
+      findings.add(error.problem(), error.fix());
+    }
+    for (MappingProblem warning : check.warnings()) {
+      LOG.warn("JSON mapping of service '{}': {}", contract.name(), warning);
+    }
   }
 
   /** Returns the contract of the exposed service. */

@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.PathText;
 import io.actormesh.runtime.ingress.route.QueryForms;
+import io.actormesh.runtime.ingress.route.QueryNames;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.ArrayList;
@@ -28,8 +29,8 @@ final class RequestParameters {
   /**
    * Returns the values of the parameters, keyed by the name of the message component.
    *
-   * @param query the names of the accepted query parameters; components that are bound to a header
-   *     or cookie are never accepted
+   * @param query the components that the query may supply; components that are bound to a header or
+   *     cookie are never accepted
    * @param values the values of the path parameters, in order
    * @throws InvalidRequestException if the query contains a parameter that is not accepted
    */
@@ -37,18 +38,24 @@ final class RequestParameters {
       Route<?> route, Set<String> query, List<String> values, HttpRequest request) {
     Optional<String> rawQuery = request.getUri().rawQueryString();
     RequestMapping mapping = route.request();
-    if (values.isEmpty() && rawQuery.isEmpty() && mapping.headers().isEmpty()) {
+    QueryNames names = route.queryNames();
+    if (values.isEmpty()
+        && rawQuery.isEmpty()
+        && mapping.headers().isEmpty()
+        && names.areJavaNames()) {
       return Map.of();
     }
-    Map<String, List<String>> parameters =
-        QueryForms.read(PathText.query(rawQuery.orElse("")), query, ignoredParameters);
-    for (String name : parameters.keySet()) {
-      if (!query.contains(name) || mapping.bindsToHeader(name)) {
+    Set<String> accepted = names.accepted(query);
+    Map<String, List<String>> received =
+        QueryForms.read(PathText.query(rawQuery.orElse("")), accepted, ignoredParameters);
+    for (String name : received.keySet()) {
+      if (!accepted.contains(name) || mapping.bindsToHeader(names.component(name))) {
         throw new InvalidRequestException(
             ProblemDetails.of(
                 FailureCode.BAD_REQUEST, unknownParameterMessage(route, query, name)));
       }
     }
+    Map<String, List<String>> parameters = names.byComponent(received);
     for (int i = 0; i < values.size(); i++) {
       parameters.put(route.parameters().get(i), List.of(values.get(i)));
     }
@@ -58,7 +65,12 @@ final class RequestParameters {
 
   private static String unknownParameterMessage(Route<?> route, Set<String> query, String name) {
     List<String> accepted =
-        query.stream().filter(other -> !route.request().bindsToHeader(other)).sorted().toList();
+        query.stream()
+            .filter(
+                other -> route.queryNames().binds(other) && !route.request().bindsToHeader(other))
+            .map(route.queryNames()::jsonName)
+            .sorted()
+            .toList();
     return "Unknown query parameter '"
         + name
         + "'. "

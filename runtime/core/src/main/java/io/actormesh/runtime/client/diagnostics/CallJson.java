@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client.diagnostics;
 
 import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.DiagnosticJson;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -11,7 +11,7 @@ public final class CallJson {
 
   private static final byte[] JSON_NULL = "null".getBytes(StandardCharsets.UTF_8);
 
-  private final JsonMessages json = new JsonMessages();
+  private final DiagnosticJson json = new DiagnosticJson();
 
   /**
    * Serializes the call's message.

@@ -29,9 +29,11 @@ public final class Javadocs {
     return text(type, type.getName());
   }
 
-  /** Returns the Javadoc of a record component. */
+  /** Returns the Javadoc of a record component, or of a field that a class declares or inherits. */
   Optional<String> of(Class<?> type, String component) {
-    return text(type, type.getName() + "#" + component);
+    Class<?> parent = type.getSuperclass();
+    return text(type, type.getName() + "#" + component)
+        .or(() -> parent == null ? Optional.empty() : of(parent, component));
   }
 
   private Optional<String> text(Class<?> type, String key) {

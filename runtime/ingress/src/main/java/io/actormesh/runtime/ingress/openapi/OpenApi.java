@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.contract.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ public final class OpenApi {
   }
 
   private ObjectNode write(List<ApiRoute> routes) {
+    schemas.declare(routes.stream().<Operation<?>>map(ApiRoute::operation).toList());
     ObjectNode document = JsonTrees.object("openapi", "3.1.0");
     document.set("info", JsonTrees.object("title", info.title()).put("version", info.version()));
     document.putArray("servers").add(JsonTrees.object("url", info.server()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.codec.JsonSamples;
+import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
@@ -101,21 +102,22 @@ final class OperationWriter {
     for (String name : route.queryParameters()) {
       Component component = component(route, name);
       ObjectNode parameter = parameter(route, component, example).put("in", "query");
-      parameters.add(parameter.put("required", component.required()));
+      parameters.add(parameter.put("required", isRequired(route, component)));
     }
     for (HeaderParameter header : route.request().headers()) {
       Component component = component(route, header.component());
       ObjectNode parameter = parameter(route, component, example).put("name", header.name());
-      parameters.add(parameter.put("in", header.location()).put("required", component.required()));
+      parameters.add(
+          parameter.put("in", header.location()).put("required", isRequired(route, component)));
     }
     if (!route.bindsHeader("Last-Event-ID")) {
-      route.lastEventId().ifPresent(name -> parameters.add(lastEventId(component(route, name))));
+      route.lastEventId().ifPresent(name -> parameters.add(lastEventId(field(route, name))));
     }
     OpenApiHeaders.addParameters(parameters, info, route);
     return parameters;
   }
 
-  private ObjectNode lastEventId(Component component) {
+  private ObjectNode lastEventId(JsonField component) {
     ObjectNode parameter =
         JsonTrees.object("name", "Last-Event-ID")
             .put("in", "header")
@@ -129,13 +131,23 @@ final class OperationWriter {
   }
 
   private ObjectNode parameter(ApiRoute route, Component component, Optional<JsonNode> example) {
-    ObjectNode parameter = JsonTrees.object("name", component.name());
+    JsonField field = field(route, component.name());
+    ObjectNode parameter = JsonTrees.object("name", field.name());
     Schemas.withDescription(parameter, docs.of(route.operation().messageType(), component.name()));
     parameter.set("schema", schemas.ofParameter(component.shape()));
     example
-        .map(message -> message.get(component.name()))
+        .filter(message -> field.inRequests())
+        .map(message -> message.get(field.name()))
         .ifPresent(value -> parameter.set("example", value));
     return parameter;
+  }
+
+  private JsonField field(ApiRoute route, String component) {
+    return schemas.field(route.operation().message(), component);
+  }
+
+  private boolean isRequired(ApiRoute route, Component component) {
+    return component.required() || field(route, component.name()).required();
   }
 
   private static Component component(ApiRoute route, String name) {
@@ -156,31 +168,37 @@ final class OperationWriter {
     if (route.request().body().isPresent()) {
       return Optional.of(componentBody(route, component(route, route.request().body().get())));
     }
-    List<Component> fields =
-        operation.message().components().stream().filter(c -> !route.binds(c.name())).toList();
+    List<JsonField> fields =
+        schemas.mapping(operation.message()).fields().stream()
+            .filter(field -> field.inRequests() && !route.binds(field.javaName()))
+            .toList();
     ObjectNode media = JsonTrees.object();
     media.set("schema", schemas.body(operation.message(), route.method(), fields));
     example.ifPresent(
         message -> media.set("example", ((ObjectNode) message.deepCopy()).retain(names(fields))));
     ObjectNode body = JsonTrees.object();
     body.set("content", JsonTrees.object().set(ReplyWriter.JSON, media));
-    return Optional.of(body.put("required", fields.stream().anyMatch(Component::required)));
+    return Optional.of(body.put("required", fields.stream().anyMatch(JsonField::required)));
   }
 
   private ObjectNode componentBody(ApiRoute route, Component component) {
     ObjectNode body = JsonTrees.object();
     Schemas.withDescription(body, docs.of(route.operation().messageType(), component.name()));
-    body.set("content", JsonTrees.object().set(ReplyWriter.JSON, replies.media(component.shape())));
-    return body.put("required", component.required());
+    body.set("content", JsonTrees.object().set(ReplyWriter.JSON, media(component.shape())));
+    return body.put("required", isRequired(route, component));
   }
 
-  private static List<String> names(List<Component> fields) {
-    return fields.stream().map(Component::name).toList();
+  private static List<String> names(List<JsonField> fields) {
+    return fields.stream().map(JsonField::name).toList();
+  }
+
+  private ObjectNode media(Shape shape) {
+    return replies.media(shape, samples.requestValue(shape));
   }
 
   private ObjectNode streamBody(Shape element) {
     ObjectNode body = JsonTrees.object("description", "A stream with one element per line.");
-    body.set("content", JsonTrees.object().set(ReplyWriter.NDJSON, replies.media(element)));
+    body.set("content", JsonTrees.object().set(ReplyWriter.NDJSON, media(element)));
     return body.put("required", true);
   }
 

@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.route.HeaderTemplate;
 import io.actormesh.runtime.ingress.route.ResponseCase;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -112,11 +113,15 @@ final class ReplyWriter {
     return content;
   }
 
+  private ObjectNode media(Shape shape) {
+    return media(shape, samples.value(shape));
+  }
+
   /** Returns a media type object with the schema of the shape and an example. */
-  ObjectNode media(Shape shape) {
+  ObjectNode media(Shape shape, Optional<byte[]> example) {
     ObjectNode media = JsonTrees.object();
     media.set("schema", schemas.of(shape));
-    samples.value(shape).map(JsonTrees::tree).ifPresent(example -> media.set("example", example));
+    example.map(JsonTrees::tree).ifPresent(tree -> media.set("example", tree));
     return media;
   }
 

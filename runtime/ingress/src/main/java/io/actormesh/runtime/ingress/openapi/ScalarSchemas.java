@@ -1,6 +1,10 @@
 package io.actormesh.runtime.ingress.openapi;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.codec.mapping.EnumMapping;
 import io.actormesh.runtime.contract.Shape;
 import java.util.List;
 
@@ -23,6 +27,19 @@ final class ScalarSchemas {
       case "byte-array" -> JsonTrees.object("type", "string").put("contentEncoding", "base64");
       default -> scalar.rawType().isArray() ? array(scalar) : text(scalar);
     };
+  }
+
+  /** Returns the schema of an enum, whose values are strings, numbers or booleans. */
+  static ObjectNode of(Shape.Constants constants) {
+    EnumMapping mapping = EnumMapping.of(constants);
+    String type = of(mapping.shape()).path("type").asText();
+    ObjectNode schema = JsonTrees.object("type", type);
+    ArrayNode values = schema.putArray("enum");
+    for (String text : mapping.texts()) {
+      values.add(
+          type.equals("string") ? values.textNode(text) : JsonTrees.tree(text.getBytes(UTF_8)));
+    }
+    return schema;
   }
 
   private static ObjectNode integer(String format) {
@@ -68,7 +85,7 @@ final class ScalarSchemas {
    */
   static ObjectNode ofKey(Shape key) {
     return key instanceof Shape.Constants constants
-        ? oneOf(constants.constants().stream().map(Enum::name).toList())
+        ? oneOf(EnumMapping.of(constants).texts())
         : ofKey((Shape.Scalar) key);
   }
 

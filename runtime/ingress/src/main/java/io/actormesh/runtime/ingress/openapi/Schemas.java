@@ -2,8 +2,10 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
-import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.List;
@@ -11,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Generates JSON schemas from shapes, which describe the structure of message and reply types. */
@@ -21,9 +22,25 @@ final class Schemas {
   private final SchemaNames names = new SchemaNames();
   private final Map<String, ObjectNode> defined = new TreeMap<>();
   private final Javadocs docs;
+  private final ObjectSchemas objects;
 
   Schemas(Javadocs docs) {
     this.docs = docs;
+    this.objects = new ObjectSchemas(this, docs);
+  }
+
+  /** Registers the operations of the document. Must be called before their schemas are created. */
+  void declare(List<Operation<?>> operations) {
+    objects.declare(operations);
+  }
+
+  /** Returns the JSON field of a message's component. */
+  JsonField field(CompositeShape message, String component) {
+    return mapping(message).component(component).orElseThrow();
+  }
+
+  ObjectMapping mapping(CompositeShape shape) {
+    return objects.mapping(shape);
   }
 
   /**
@@ -58,7 +75,10 @@ final class Schemas {
     if (shape instanceof Shape.Nothing) {
       return JsonTrees.object("type", "object").put("additionalProperties", false);
     }
-    return reference(shape);
+    // Client generators would create a wrapper class for a named schema of a scalar.
+    return shape instanceof CompositeShape composite && objects.isScalar(composite)
+        ? objects.definition(composite)
+        : reference(shape);
   }
 
   /**
@@ -69,43 +89,24 @@ final class Schemas {
     return shape instanceof Shape.Maybe maybe ? ofParameter(maybe.value()) : of(shape);
   }
 
-  /** Returns an object schema with the record components that match the predicate. */
-  ObjectNode object(CompositeShape record, Predicate<Component> filter) {
-    ObjectNode schema = JsonTrees.object("type", "object");
-    withDescription(schema, docs.of(record.rawType()));
-    ObjectNode properties = JsonTrees.object();
-    ArrayNode required = schema.arrayNode();
-    for (Component component : record.components()) {
-      if (filter.test(component)) {
-        properties.set(component.name(), property(record, component));
-        if (component.required()) {
-          required.add(component.name());
-        }
-      }
-    }
-    schema.set("properties", properties);
-    if (!required.isEmpty()) {
-      schema.set("required", required);
-    }
-    if (record.rawType().isAnnotationPresent(Deprecated.class)) {
-      schema.put("deprecated", true);
-    }
-    return schema;
-  }
-
   /**
    * Returns a reference to the schema of a request body that contains the given message components.
    * The schema is named, because client generators produce an anonymous class or no class at all
    * for an inline schema.
    */
-  ObjectNode body(CompositeShape message, String method, List<Component> fields) {
-    boolean complete = fields.size() == message.components().size();
+  ObjectNode body(CompositeShape message, String method, List<JsonField> fields) {
+    ObjectMapping mapping = mapping(message);
+    boolean complete =
+        fields.size() == mapping.fields().stream().filter(JsonField::inRequests).count();
     String variant =
         complete ? "" : method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT);
-    String parts = fields.stream().map(Component::name).toList().toString();
+    String parts = fields.stream().map(JsonField::javaName).toList().toString();
     String name = names.ofPart(message, variant + "Request", parts);
     if (!defined.containsKey(name)) {
-      defined.put(name, object(message, fields::contains).put("additionalProperties", false));
+      ObjectNode schema = objects.request(message, fields);
+      defined.put(
+          name,
+          mapping.ignoresUnknownFields() ? schema : schema.put("additionalProperties", false));
     }
     return JsonTrees.ref("schemas", name);
   }
@@ -116,23 +117,7 @@ final class Schemas {
     return node;
   }
 
-  private ObjectNode property(CompositeShape record, Component component) {
-    Shape shape = component.shape();
-    ObjectNode schema = of(shape);
-    boolean nullable =
-        !component.required()
-            && !record.declaration(record.components().indexOf(component)).nonNull()
-            && !shape.rawType().isPrimitive()
-            && !isCollection(shape);
-    ObjectNode value = nullable && !(shape instanceof Shape.Maybe) ? orNull(schema) : schema;
-    return withDescription(value, docs.of(record.rawType(), component.name()));
-  }
-
-  private static boolean isCollection(Shape shape) {
-    return shape instanceof Shape.Items || shape instanceof Shape.Entries;
-  }
-
-  private static ObjectNode orNull(ObjectNode schema) {
+  static ObjectNode orNull(ObjectNode schema) {
     if (schema.path("type").isTextual() && !schema.has("enum")) {
       ArrayNode types = schema.arrayNode().add(schema.get("type").textValue()).add("null");
       schema.set("type", types);
@@ -174,13 +159,11 @@ final class Schemas {
 
   private ObjectNode definition(Shape shape) {
     if (shape instanceof Shape.Constants constants) {
-      ObjectNode text = JsonTrees.object("type", "string");
-      text.set("enum", JsonTrees.array(constants.constants().stream().map(Enum::name).toList()));
-      return withDescription(text, docs.of(constants.rawType()));
+      return withDescription(ScalarSchemas.of(constants), docs.of(constants.rawType()));
     }
     return shape instanceof UnionShape union
         ? union(union)
-        : object((CompositeShape) shape, component -> true);
+        : objects.definition((CompositeShape) shape);
   }
 
   /**
@@ -193,8 +176,7 @@ final class Schemas {
     for (UnionShape.Member member : union.members()) {
       ObjectNode alternative = JsonTrees.object("type", "object");
       alternative.set("required", alternative.arrayNode().add(member.name()));
-      alternative.set(
-          "properties", JsonTrees.object().set(member.name(), reference(member.shape())));
+      alternative.set("properties", JsonTrees.object().set(member.name(), of(member.shape())));
       // Give each alternative a named schema, so that client generators create a class for it.
       String name = names.ofPart(union, toPascalCase(member.name()), member.name());
       defined.put(name, alternative.put("additionalProperties", false));

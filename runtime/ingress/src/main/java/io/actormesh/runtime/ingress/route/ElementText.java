@@ -1,19 +1,22 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
-import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the value of one record component from stream elements as a string. Immutable. */
 final class ElementText {
 
-  private record Accessor(CompositeShape shape, int index) {}
+  private record Accessor(
+      CompositeShape shape, JsonField field, Function<@Nullable Object, @Nullable String> format) {}
 
   private final Map<Class<?>, Accessor> accessors;
 
@@ -23,7 +26,7 @@ final class ElementText {
 
   /**
    * Creates an extractor for the named component. Returns empty unless at least one record type of
-   * the elements has a scalar or enum component with that name.
+   * the elements has a scalar or enum component with that name that is visible in JSON.
    */
   static Optional<ElementText> of(Shape element, String component) {
     Map<Class<?>, Accessor> accessors = new HashMap<>();
@@ -38,25 +41,18 @@ final class ElementText {
   /** Returns the component's value as a string, or null if the element has no such value. */
   @Nullable String of(Object element) {
     Accessor accessor = accessors.get(element.getClass());
-    if (accessor == null) {
-      return null;
-    }
-    Object value = accessor.shape().value(element, accessor.index());
-    if (value instanceof Optional<?> optional) {
-      value = optional.orElse(null);
-    }
-    return value instanceof Enum<?> constant
-        ? constant.name()
-        : value == null ? null : value.toString();
+    return accessor == null
+        ? null
+        : accessor.format().apply(accessor.field().value(accessor.shape(), element));
   }
 
   private static void find(CompositeShape shape, String name, Map<Class<?>, Accessor> accessors) {
-    List<Component> components = shape.components();
-    for (int i = 0; i < components.size(); i++) {
-      Component component = components.get(i);
-      if (component.name().equals(name) && RouteBinding.isText(component.shape())) {
-        accessors.put(shape.rawType(), new Accessor(shape, i));
-      }
+    JsonField field = ObjectMapping.of(shape).replyField(name).orElse(null);
+    if (field != null) {
+      JsonText.formatter(field.shape())
+          .map(format -> new Accessor(shape, field, format))
+          .ifPresent(
+              accessor -> shape.valueClasses().forEach(type -> accessors.put(type, accessor)));
     }
   }
 }

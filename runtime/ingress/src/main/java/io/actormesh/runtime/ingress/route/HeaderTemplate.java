@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.RouteFindings;
@@ -10,9 +11,10 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,12 @@ public final class HeaderTemplate {
   private static final IntPredicate COOKIE_OCTET = PRINTABLE.and(c -> " \",;\\".indexOf(c) < 0);
 
   /** A placeholder, the characters that it does not encode, and the text that precedes it. */
-  private record Part(String prefix, boolean request, ValuePath path, IntPredicate unencoded) {}
+  private record Part(
+      String prefix,
+      boolean request,
+      ValuePath path,
+      Function<@Nullable Object, @Nullable String> format,
+      IntPredicate unencoded) {}
 
   private final String name;
   private final List<Part> parts;
@@ -84,10 +91,11 @@ public final class HeaderTemplate {
   /**
    * Resolves the placeholders of a template. Returns empty unless all of them refer to scalars.
    *
+   * @param bound selects the message components that the route binds by name
    * @param reply the shape of the reply, or empty if the operation is one-way
    */
   static Optional<HeaderTemplate> resolve(
-      String name, String template, Shape message, Optional<Shape> reply) {
+      String name, String template, Shape message, Predicate<String> bound, Optional<Shape> reply) {
     IntPredicate unencoded = name.equalsIgnoreCase("Set-Cookie") ? COOKIE_OCTET : UNRESERVED;
     List<Part> parts = new ArrayList<>();
     Matcher placeholder = PLACEHOLDER.matcher(template);
@@ -95,16 +103,19 @@ public final class HeaderTemplate {
     while (placeholder.find()) {
       boolean request = placeholder.group("root").equals("request");
       List<String> names = List.of(placeholder.group("path").split("\\.", -1));
+      List<String> steps = names.subList(1, names.size());
       Optional<ValuePath> path =
-          (request ? Optional.of(message) : reply)
-              .flatMap(root -> ValuePath.of(root, names.subList(1, names.size())))
-              .filter(found -> RouteBinding.isText(found.shape()));
-      if (path.isEmpty()) {
+          request
+              ? ValuePath.inRequest(message, steps, bound)
+              : reply.flatMap(root -> ValuePath.inReply(root, steps));
+      Optional<Function<@Nullable Object, @Nullable String>> format =
+          path.flatMap(found -> JsonText.formatter(found.shape()));
+      if (path.isEmpty() || format.isEmpty()) {
         return Optional.empty();
       }
       String prefix = template.substring(end, placeholder.start());
       boolean plus = !placeholder.group("plus").isEmpty();
-      parts.add(new Part(prefix, request, path.get(), plus ? PRINTABLE : unencoded));
+      parts.add(new Part(prefix, request, path.get(), format.get(), plus ? PRINTABLE : unencoded));
       end = placeholder.end();
     }
     return Optional.of(new HeaderTemplate(name, parts, template.substring(end)));
@@ -128,8 +139,8 @@ public final class HeaderTemplate {
   public @Nullable String expand(@Nullable Object message, Object reply) {
     StringBuilder result = new StringBuilder();
     for (Part part : parts) {
-      String text = text(part.path().get(part.request() ? message : reply));
-      if (text.isEmpty()) {
+      String text = part.format().apply(part.path().get(part.request() ? message : reply));
+      if (text == null || text.isEmpty()) {
         return null;
       }
       checkLength(result.length() + text.length());
@@ -145,16 +156,6 @@ public final class HeaderTemplate {
     checkLength(result.append(suffix).length());
     // HTTP/2 does not allow leading or trailing whitespace.
     return result.toString().strip();
-  }
-
-  private static String text(@Nullable Object value) {
-    if (value instanceof Enum<?> constant) {
-      return constant.name();
-    }
-    if (value instanceof Locale locale) {
-      return locale.toLanguageTag();
-    }
-    return value == null ? "" : value.toString();
   }
 
   private void checkLength(int length) {

@@ -59,7 +59,7 @@ final class RequestMappingCheck {
     if (index < 0) {
       findings.add(
           source + " is bound to '" + name + "', which is not a component of " + message,
-          "Use one of " + ValuePath.names(message));
+          "Use one of " + message.components().stream().map(Component::name).toList());
       return Optional.empty();
     }
     String other = sources.putIfAbsent(name, source);

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Validates the response headers of one route and adds them to its responses. */
 final class ResponseHeaderBinding {
@@ -18,6 +20,9 @@ final class ResponseHeaderBinding {
   private final RouteDeclaration declared;
   private final RouteFindings findings;
 
+  /** Selects the message components that the route binds by name. */
+  private final Predicate<String> bound;
+
   /** The request headers that caches must include in the key of a response. */
   private final List<String> vary;
 
@@ -25,7 +30,9 @@ final class ResponseHeaderBinding {
       RouteMethod method,
       Operation<?> operation,
       RouteDeclaration declared,
+      Predicate<String> bound,
       RouteFindings findings) {
+    this.bound = bound;
     this.operation = operation;
     this.declared = declared;
     this.findings = findings;
@@ -89,7 +96,7 @@ final class ResponseHeaderBinding {
         Optional<Shape> reply = reply(response, members);
         reply.ifPresent(shape -> available.addAll(placeholders("reply", shape)));
         Optional<HeaderTemplate> template =
-            HeaderTemplate.resolve(name, header.template(), operation.message(), reply);
+            HeaderTemplate.resolve(name, header.template(), operation.message(), bound, reply);
         if (template.isPresent()) {
           added = true;
           repeated |= response.hasHeader(name) && !HeaderNames.isRepeatable(name);
@@ -106,7 +113,10 @@ final class ResponseHeaderBinding {
     } else if (!added) {
       available.addAll(placeholders("request", operation.message()));
       findings.add(
-          label + ": a placeholder in '" + header.template() + "' does not refer to a scalar value",
+          label
+              + ": a placeholder in '"
+              + header.template()
+              + "' does not refer to a scalar value, or refers to a field that is hidden from JSON",
           "Use a string, number, enum or other scalar in " + available);
     }
   }
@@ -129,7 +139,7 @@ final class ResponseHeaderBinding {
   }
 
   private static List<String> placeholders(String root, Shape shape) {
-    return RouteBinding.isText(shape)
+    return JsonText.formatter(shape).isPresent()
         ? List.of(root)
         : ValuePath.names(shape).stream().map(name -> root + "." + name).toList();
   }

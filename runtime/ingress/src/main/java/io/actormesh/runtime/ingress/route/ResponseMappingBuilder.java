@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Validates the response options of one route and creates its {@link ResponseMapping}. */
 final class ResponseMappingBuilder {
@@ -22,11 +24,16 @@ final class ResponseMappingBuilder {
   private final RouteDeclaration declared;
   private final RouteFindings findings;
 
+  /** Selects the message components that the route binds by name. */
+  private final Predicate<String> bound;
+
   ResponseMappingBuilder(
       RouteMethod method,
       Operation<?> operation,
       RouteDeclaration declared,
+      Predicate<String> bound,
       RouteFindings findings) {
+    this.bound = bound;
     this.method = method;
     this.operation = operation;
     this.declared = declared;
@@ -42,7 +49,7 @@ final class ResponseMappingBuilder {
           "Remove these options. Use StatusReply.error and errorStatus() to reject a request");
     }
     ResponseHeaderBinding headers =
-        new ResponseHeaderBinding(method, operation, declared, findings);
+        new ResponseHeaderBinding(method, operation, declared, bound, findings);
     if (operation.streamsReply() || !(declared.mapsReplies() || headers.varies())) {
       return new ResponseMapping(List.of(), null, errorStatus);
     }
@@ -83,17 +90,21 @@ final class ResponseMappingBuilder {
             ? composite.components().stream()
                 .filter(ResponseMappingBuilder::isOptional)
                 .map(Component::name)
+                .filter(ValuePath.names(composite)::contains)
                 .toList()
             : List.of();
     Optional<String> component = declared.replyComponent();
     boolean valid = component.map(candidates::contains).orElse(reply instanceof Shape.Maybe);
     if (reply != null && valid) {
-      return ValuePath.of(reply, component.stream().toList());
+      return ValuePath.inReply(reply, component.stream().toList());
     }
     findings.add(
         component
             .map(
-                name -> "notFoundIfEmpty: '" + name + "' is not an optional component of the reply")
+                name ->
+                    "notFoundIfEmpty: '"
+                        + name
+                        + "' is not an optional component of the reply, or is hidden from JSON")
             .orElse("notFoundIfEmpty: the reply is not an Optional"),
         candidates.isEmpty()
             ? "Call notFoundIfEmpty() for an Optional reply, or status(type, 404) for a reply type"
@@ -126,7 +137,9 @@ final class ResponseMappingBuilder {
     List<ResponseCase> cases = new ArrayList<>();
     for (CompositeShape member : members) {
       Optional<Shape> fields =
-          member.components().isEmpty() ? Optional.empty() : Optional.of(member);
+          ValuePath.names(member).isEmpty() && !ValueMapping.of(member).annotated()
+              ? Optional.empty()
+              : Optional.of(member);
       int status = statuses.getOrDefault(member, success);
       cases.add(
           new ResponseCase(

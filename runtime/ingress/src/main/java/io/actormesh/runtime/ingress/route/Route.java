@@ -19,6 +19,7 @@ public final class Route<C> {
   private final Operation<C> operation;
   private final List<String> parameters;
   private final Set<String> query;
+  private final QueryNames queryNames;
   private final RequestMapping request;
   private final ResponseMapping response;
   private final String label;
@@ -26,7 +27,7 @@ public final class Route<C> {
   /**
    * Creates a route from arguments that have already been validated.
    *
-   * @param query the names of the accepted query parameters
+   * @param query the components that the query supplies, unless they are excluded from requests
    */
   public Route(
       RouteMethod method,
@@ -41,7 +42,8 @@ public final class Route<C> {
     this.contract = contract;
     this.operation = operation;
     this.parameters = template.parameters();
-    this.query = Set.copyOf(query);
+    this.queryNames = new QueryNames(operation.message(), template);
+    this.query = Set.copyOf(query.stream().filter(queryNames::binds).toList());
     this.request = request;
     this.response = response;
     this.label = method + " " + template.text();
@@ -68,8 +70,13 @@ public final class Route<C> {
     return parameters;
   }
 
+  /** Returns the Java names of the components that the query supplies. */
   public Set<String> query() {
     return query;
+  }
+
+  public QueryNames queryNames() {
+    return queryNames;
   }
 
   public RequestMapping request() {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Binds the parameters of a route to the components of its message. */
@@ -42,8 +44,13 @@ public final class RouteBinding<C> {
     List<String> query = query(method, template, operation, request);
     check(method, template, operation, query);
     new RequestMappingCheck(operation, findings).check(method, template, request);
+    Predicate<String> bound =
+        name ->
+            template.parameters().contains(name)
+                || template.query().contains(name)
+                || request.binds(name);
     ResponseMapping response =
-        new ResponseMappingBuilder(method, operation, declared, findings).build();
+        new ResponseMappingBuilder(method, operation, declared, bound, findings).build();
     return new Route<>(method, template, contract, operation, query, request, response);
   }
 
@@ -101,12 +108,13 @@ public final class RouteBinding<C> {
     Set<String> bound = new HashSet<>();
     template.parameters().forEach(name -> checkParameter(name, "path", operation, components));
     bound.addAll(template.parameters());
+    QueryNames names = new QueryNames(operation.message(), template);
     for (String name : query) {
       if (bound.contains(name)) {
         findings.add(
             "component '" + name + "' is bound to both a path parameter and a query parameter",
             "Remove one of the two parameters");
-      } else {
+      } else if (template.query().contains(name) || names.binds(name)) {
         checkParameter(name, "query", operation, components);
       }
     }
@@ -162,12 +170,8 @@ public final class RouteBinding<C> {
     return isText(shape);
   }
 
-  /** Returns whether a value of the given shape can be represented as a single string. */
+  /** Returns whether a value of the given shape can be parsed from a single string. */
   static boolean isText(Shape shape) {
-    if (shape instanceof Shape.Maybe maybe) {
-      return isText(maybe.value());
-    }
-    return shape instanceof Shape.Constants
-        || (shape instanceof Shape.Scalar scalar && !scalar.rawType().isArray());
+    return JsonText.canParse(shape);
   }
 }

@@ -47,7 +47,10 @@ public final class SseBinding<C> {
   private void checkElement(Shape element, String name, String field) {
     if (ElementText.of(element, name).isEmpty()) {
       findings.add(
-          field + " '" + name + "' is not a scalar component of the stream elements",
+          field
+              + " '"
+              + name
+              + "' is not a scalar component of the stream elements, or is hidden from JSON",
           "Use a component of "
               + element.rawType().getSimpleName()
               + " that is a string, a number or an enum");

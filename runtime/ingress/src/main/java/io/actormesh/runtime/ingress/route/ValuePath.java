@@ -1,11 +1,16 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
+import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValuePath {
 
-  private record Step(CompositeShape owner, int index) {}
+  private record Step(CompositeShape owner, JsonField field) {}
 
   private final List<Step> steps;
   private final Shape shape;
@@ -24,19 +29,53 @@ final class ValuePath {
     this.shape = shape;
   }
 
-  /** Returns the path through the named components, or empty if one of them does not exist. */
-  static Optional<ValuePath> of(Shape root, List<String> components) {
+  /** Returns a path through a reply, or empty if a field does not exist or is hidden from JSON. */
+  static Optional<ValuePath> inReply(Shape root, List<String> names) {
+    return of(root, names, ObjectMapping::replyField);
+  }
+
+  /**
+   * Returns a path through a message, or empty if a field does not exist or has a hidden value that
+   * the client has not sent.
+   *
+   * @param bound selects the components of the message that the route binds by name
+   */
+  static Optional<ValuePath> inRequest(Shape message, List<String> names, Predicate<String> bound) {
+    return of(
+        message,
+        names,
+        (owner, name) ->
+            owner
+                .component(name)
+                .filter(
+                    field -> field.inRequests() || (owner.shape() == message && bound.test(name)))
+                .or(() -> owner.replyField(name)));
+  }
+
+  private static Optional<ValuePath> of(
+      Shape root,
+      List<String> names,
+      BiFunction<ObjectMapping, String, Optional<JsonField>> finder) {
     List<Step> steps = new ArrayList<>();
     Shape current = withoutOptional(root);
-    for (String name : components) {
-      if (!(current instanceof CompositeShape owner) || indexOf(owner, name) < 0) {
+    for (String name : names) {
+      ObjectMapping owner = mappingOf(current).orElse(null);
+      JsonField field = owner == null ? null : finder.apply(owner, name).orElse(null);
+      if (owner == null || field == null) {
         return Optional.empty();
       }
-      int index = indexOf(owner, name);
-      steps.add(new Step(owner, index));
-      current = withoutOptional(owner.components().get(index).shape());
+      steps.add(new Step(owner.shape(), field));
+      current = withoutOptional(field.shape());
     }
     return Optional.of(new ValuePath(steps, current));
+  }
+
+  /** Returns the mapping of a shape that is an object in JSON. */
+  private static Optional<ObjectMapping> mappingOf(Shape shape) {
+    return withoutOptional(shape) instanceof CompositeShape composite
+            && !ValueMapping.of(composite).annotated()
+        ? Optional.of(ObjectMapping.of(composite))
+        : Optional.empty();
   }
 
   /** Returns the shape of the values that {@link #get} returns. */
@@ -48,7 +87,7 @@ final class ValuePath {
   @Nullable Object get(@Nullable Object root) {
     Object value = unwrap(root);
     for (int i = 0; i < steps.size() && value != null; i++) {
-      value = unwrap(steps.get(i).owner().value(value, steps.get(i).index()));
+      value = unwrap(steps.get(i).field().value(steps.get(i).owner(), value));
     }
     return value;
   }
@@ -64,11 +103,13 @@ final class ValuePath {
     return -1;
   }
 
-  /** Returns the component names, or an empty list if the shape has no components. */
+  /** Returns the Java names of the fields that replies contain, if the shape is a JSON object. */
   static List<String> names(Shape shape) {
-    return withoutOptional(shape) instanceof CompositeShape composite
-        ? composite.components().stream().map(Component::name).toList()
-        : List.of();
+    return mappingOf(shape).stream()
+        .flatMap(mapping -> mapping.fields().stream())
+        .filter(JsonField::inReplies)
+        .map(JsonField::javaName)
+        .toList();
   }
 
   private static Shape withoutOptional(Shape shape) {

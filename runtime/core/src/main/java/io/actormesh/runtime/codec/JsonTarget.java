@@ -1,0 +1,14 @@
+package io.actormesh.runtime.codec;
+
+/** The kind of JSON document that a codec writes. It has no effect on reading. */
+enum JsonTarget {
+  /** A reply to an HTTP client, without ignored, write-only and private fields. */
+  REPLY,
+  /** An example request, with the fields that a client can set. */
+  REQUEST,
+  /**
+   * A value for operators, with private fields but without ignored and write-only fields. It uses
+   * the Java names, because policies refer to fields by those names.
+   */
+  DIAGNOSTIC
+}

@@ -1,0 +1,88 @@
+package io.actormesh.runtime.codec;
+
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
+import io.actormesh.runtime.codec.mapping.ValueMapping;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.UnionShape;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Creates the JSON encoder and decoder for a shape, which apply the type's Jackson annotations. */
+final class JsonValues {
+  private static final JacksonFormat JSON = JacksonFormat.JSON;
+
+  private final JsonTarget target;
+  private final Map<Shape, JacksonValue> cache = new HashMap<>();
+
+  JsonValues(JsonTarget target) {
+    this.target = target;
+  }
+
+  JacksonValue of(Shape shape) {
+    if (shape instanceof Shape.Scalar scalar) {
+      return JacksonScalars.of(scalar, JSON);
+    }
+    if (shape instanceof Shape.Constants constants) {
+      return target == JsonTarget.DIAGNOSTIC
+          ? new JacksonEnum(constants, JSON)
+          : new JsonEnum(constants);
+    }
+    if (shape instanceof Shape.Maybe maybe) {
+      return new JacksonOptional(of(maybe.value()));
+    }
+    if (shape instanceof Shape.Items items) {
+      return new JacksonCollection(items, of(items.element()), JSON);
+    }
+    if (shape instanceof Shape.Entries entries) {
+      return new JacksonMap(keys(entries.key()), of(entries.value()), JSON);
+    }
+    if (shape instanceof Shape.Reference reference) {
+      return new JacksonReference(reference, ReferenceText.UNSUPPORTED, JSON);
+    }
+    if (shape instanceof Shape.Nothing nothing) {
+      return new JacksonEmptyReply(nothing, JSON);
+    }
+    JacksonValue cached = cache.get(shape);
+    if (cached != null) {
+      return cached;
+    }
+    return shape instanceof UnionShape union ? union(union) : composite((CompositeShape) shape);
+  }
+
+  /** Returns the codec of a message, which is always an object. */
+  JsonObject message(CompositeShape shape) {
+    JsonObject object = new JsonObject(ObjectMapping.of(shape));
+    object.init(this, target);
+    return object;
+  }
+
+  private MapKeyText keys(Shape key) {
+    return key instanceof Shape.Constants constants && target != JsonTarget.DIAGNOSTIC
+        ? new JsonEnum(constants)
+        : MapKeyText.of(key);
+  }
+
+  // A codec is cached before it is initialized, because its type can be recursive.
+  private JacksonValue composite(CompositeShape shape) {
+    JsonObject object = new JsonObject(ObjectMapping.of(shape));
+    ValueMapping mapping = ValueMapping.of(shape);
+    if (!mapping.annotated() && mapping.creator().isEmpty()) {
+      cache.put(shape, object);
+      object.init(this, target);
+      return object;
+    }
+    JsonSingleValue single = new JsonSingleValue(shape, mapping, object);
+    cache.put(shape, single);
+    object.init(this, target);
+    single.init(this, target);
+    return single;
+  }
+
+  private JacksonValue union(UnionShape shape) {
+    JacksonUnion value = new JacksonUnion(shape);
+    cache.put(shape, value);
+    value.init(shape.members().stream().map(member -> of(member.shape())).toList(), JSON);
+    return value;
+  }
+}

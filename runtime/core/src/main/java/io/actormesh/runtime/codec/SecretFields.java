@@ -1,0 +1,43 @@
+package io.actormesh.runtime.codec;
+
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Shapes;
+
+/**
+ * Keeps the values of ignored and write-only fields out of the errors of the link and storage
+ * codecs. These errors are logged, and HTTP clients receive them in problem documents.
+ */
+final class SecretFields {
+  private SecretFields() {}
+
+  /** Prepends the name of a component to the path, after removing anything about a secret value. */
+  static FieldProblem inComponent(FieldProblem problem, CompositeShape shape, int component) {
+    JsonField field = ObjectMapping.of(shape).components().get(component);
+    return (isSecret(field) ? problem.redacted() : problem).inField(field.javaName());
+  }
+
+  /** Converts a constructor's exception. Its message is omitted if it could quote a secret. */
+  static FieldProblem rejectedBy(CompositeShape shape, RuntimeException cause) {
+    boolean hasSecret =
+        Shapes.parts(shape).stream()
+            .anyMatch(
+                part ->
+                    part instanceof CompositeShape composite
+                        && ObjectMapping.of(composite).components().stream()
+                            .anyMatch(SecretFields::isSecret));
+    return hasSecret
+        ? FieldProblem.unreadable(
+            "rejected by "
+                + shape
+                + ": "
+                + cause.getClass().getName()
+                + " (the message is not shown, because it could contain a field that JSON omits)")
+        : FieldProblem.rejectedBy(shape, cause);
+  }
+
+  private static boolean isSecret(JsonField field) {
+    return field.output() == JsonField.Output.SECRET;
+  }
+}
