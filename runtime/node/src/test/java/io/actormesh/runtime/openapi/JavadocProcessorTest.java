@@ -53,11 +53,11 @@ class JavadocProcessorTest {
         /** A kind of oven. */
         public static final class Oven extends Appliance {
           public final int watts;
-          private int degrees;
+          private long degrees;
           /** @param watts the rated power */
           public Oven(int watts) { this.watts = watts; }
           /** The current temperature. */
-          public int getDegrees() { return degrees; }
+          public long getDegrees() { return degrees; }
           /** Whether it is ready. */
           public boolean isHot() { return degrees > 200; }
         }
