@@ -111,7 +111,7 @@ final class JacksonRecord extends JacksonValue {
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == UNREAD) {
 
-        fields[i] = AbsentValues.defaultValue(components[i].shape());
+        fields[i] = AbsentValues.missingValue(shape, i, false);
       }
     }
     return fields;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.codec;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.SerializedString;
-import io.actormesh.runtime.codec.mapping.Inclusion;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +23,7 @@ final class JsonObject extends JacksonValue {
   private final Map<String, JsonField> byName;
   private final DiscardedFields discarded;
   private JacksonValue[] values = {};
-  private Output[] outputs = {};
-
-  /**
-   * A field to write.
-   *
-   * @param direct whether the component is read directly, without a getter
-   * @param omits the rule for omitting a value, or null for the default rule
-   */
-  private record Output(
-      JsonField field,
-      SerializedString name,
-      JacksonValue codec,
-      boolean direct,
-      @Nullable Predicate<@Nullable Object> omits) {}
+  private @Nullable JsonFieldWriter writer;
 
   JsonObject(ObjectMapping mapping) {
     this.mapping = mapping;
@@ -51,37 +37,7 @@ final class JsonObject extends JacksonValue {
   void init(JsonValues codecs, JsonTarget target) {
     values =
         Stream.of(components).map(each -> codecs.of(each.shape())).toArray(JacksonValue[]::new);
-    outputs =
-        mapping.fields().stream()
-            .filter(field -> isWritten(field, target))
-            .map(field -> output(field, codecs, target))
-            .toArray(Output[]::new);
-  }
-
-  private boolean isWritten(JsonField field, JsonTarget target) {
-    return switch (target) {
-      case REPLY -> field.inReplies();
-      case REQUEST -> field.inRequests();
-      case DIAGNOSTIC ->
-          shape.rawType().isEnum()
-              ? field.inReplies()
-              : field.component() != JsonField.COMPUTED
-                  && field.output() != JsonField.Output.SECRET;
-    };
-  }
-
-  private Output output(JsonField field, JsonValues codecs, JsonTarget target) {
-    boolean reply = target == JsonTarget.REPLY;
-    return new Output(
-        field,
-        new SerializedString(target == JsonTarget.DIAGNOSTIC ? field.javaName() : field.name()),
-        field.component() == JsonField.COMPUTED
-            ? codecs.of(field.shape())
-            : values[field.component()],
-        !reply || field.getter() == null,
-        reply && !field.inclusion().equals(Inclusion.NON_ABSENT)
-            ? field.inclusion().omits()
-            : null);
+    writer = new JsonFieldWriter(mapping, codecs, target);
   }
 
   ObjectMapping mapping() {
@@ -95,37 +51,7 @@ final class JsonObject extends JacksonValue {
 
   @Override
   void write(JsonGenerator out, Object object) throws IOException {
-    out.writeStartObject();
-    for (Output output : outputs) {
-      try {
-        JsonField field = output.field();
-        writeField(
-            out,
-            output,
-            output.direct() ? shape.value(object, field.component()) : field.value(shape, object));
-      } catch (IOException | RuntimeException thrown) {
-        throw FieldProblem.whileWriting(thrown).inField(output.name().getValue());
-      }
-    }
-    out.writeEndObject();
-  }
-
-  private static void writeField(JsonGenerator out, Output output, @Nullable Object value)
-      throws IOException {
-    Predicate<@Nullable Object> omits = output.omits();
-    boolean omitted =
-        omits == null
-            ? value == null || (output.codec().acceptsNull() && AbsentValues.isAbsent(value))
-            : omits.test(value);
-    if (omitted) {
-      return;
-    }
-    out.writeFieldName(output.name());
-    if (value == null) {
-      out.writeNull();
-    } else {
-      output.codec().write(out, value);
-    }
+    requireNonNull(writer).write(out, object);
   }
 
   @Override
@@ -199,6 +125,7 @@ final class JsonObject extends JacksonValue {
 
   private @Nullable Object valueForNull(int i) {
     if (shape.components().get(i).required()
+        || shape.declaration(i).nonNull()
         || AbsentValues.defaultValue(components[i].shape()) != null) {
       throw FieldProblem.unreadable("must not be null");
     }
@@ -215,7 +142,7 @@ final class JsonObject extends JacksonValue {
         fields[i] =
             shape.declaration(i).assigned()
                 ? CompositeShape.INITIAL_VALUE
-                : AbsentValues.defaultValue(components[i].shape());
+                : AbsentValues.missingValue(shape, i, true);
       }
     }
   }

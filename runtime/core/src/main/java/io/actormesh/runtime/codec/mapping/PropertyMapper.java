@@ -6,12 +6,8 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Declaration;
 import io.actormesh.runtime.contract.Shape;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +68,8 @@ final class PropertyMapper {
             .getter()
             .filter(method -> !owner.type.isRecord())
             .filter(method -> rules.detects(method) || property.isExplicitlyReadable());
-    boolean converted = getter.filter(method -> !hasTypeOf(component, method)).isPresent();
+    boolean converted =
+        getter.filter(method -> !PropertyTypes.hasTypeOf(component, method)).isPresent();
     boolean readable =
         declaration.readable()
             || getter.isPresent()
@@ -104,24 +101,10 @@ final class PropertyMapper {
         : List.of(field);
   }
 
-  private static boolean hasTypeOf(Component component, Method getter) {
-    Type returned = getter.getGenericReturnType();
-    if (returned instanceof ParameterizedType actual
-        && component.type() instanceof ParameterizedType declared) {
-      return component.shape().rawType().isAssignableFrom(getter.getReturnType())
-          && Arrays.equals(actual.getActualTypeArguments(), declared.getActualTypeArguments());
-    }
-    return returned.equals(component.type()) || boxed(returned).equals(boxed(component.type()));
-  }
-
-  private static Type boxed(Type type) {
-    return type instanceof Class<?> raw ? MethodType.methodType(raw).wrap().returnType() : type;
-  }
-
   /** Returns the field of a getter, or empty if its type has no JSON form. */
   Optional<JsonField> computed(Method getter, List<MappingProblem> problems) {
     Optional<Shape> result = owner.shapeOf(getter.getGenericReturnType(), shape);
-    if (result.isEmpty() && !isSecret() && !isIgnoredType(getter.getReturnType())) {
+    if (result.isEmpty() && !isSecret() && !PropertyTypes.isIgnoredType(getter.getReturnType())) {
       problems.add(
           new MappingProblem(
               MappingProblem.Kind.REPLY_DIFFERENCE,
@@ -195,15 +178,17 @@ final class PropertyMapper {
   }
 
   private Output output(Shape value, boolean readable) {
-    if (isSecret() || hasIgnoredType(value)) {
+    if (isSecret() || PropertyTypes.hasIgnoredType(value)) {
       return Output.SECRET;
     }
     return readable ? Output.PUBLIC : Output.PRIVATE;
   }
 
   private Input input(Shape value, boolean writable) {
-    if (isExcludedFromRequests() || hasIgnoredType(value)) {
-      return isExcludedFromReplies() || hasIgnoredType(value) ? Input.IGNORED : Input.READ_ONLY;
+    if (isExcludedFromRequests() || PropertyTypes.hasIgnoredType(value)) {
+      return isExcludedFromReplies() || PropertyTypes.hasIgnoredType(value)
+          ? Input.IGNORED
+          : Input.READ_ONLY;
     }
     if (property.access().equals("READ_ONLY")) {
       return Input.READ_ONLY;
@@ -211,23 +196,5 @@ final class PropertyMapper {
     return writable || property.isExplicit() || rules.detectsAllFields()
         ? Input.ACCEPTED
         : Input.REJECTED;
-  }
-
-  private static boolean hasIgnoredType(Shape value) {
-    if (value instanceof Shape.Maybe maybe) {
-      return hasIgnoredType(maybe.value());
-    }
-    if (value instanceof Shape.Items items) {
-      return hasIgnoredType(items.element());
-    }
-    return value instanceof Shape.Entries entries
-        ? hasIgnoredType(entries.value())
-        : isIgnoredType(value.rawType());
-  }
-
-  private static boolean isIgnoredType(Class<?> type) {
-    return !type.isPrimitive()
-        && !type.getName().startsWith("java.")
-        && ClassMembers.of(type).annotations.has("JsonIgnoreType");
   }
 }

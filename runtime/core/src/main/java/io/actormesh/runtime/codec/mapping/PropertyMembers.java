@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class PropertyMembers {
   private static final Pattern ACCESSOR = Pattern.compile("(get|is|set)(\\p{Lu}+)(\\w*)");
+  private static final Pattern KOTLIN_SUFFIX = Pattern.compile("[-$].*");
   private static final List<String> NAMING = List.of("JsonGetter", "JsonSetter", "JsonProperty");
 
   final String name;
@@ -42,14 +43,15 @@ final class PropertyMembers {
     this.getters =
         owner.methods.stream()
             .filter(
-                method -> isGetter(method) && (hasName(method) || method.getName().equals(name)))
+                method -> isGetter(method) && (hasName(method) || sourceName(method).equals(name)))
             .sorted(Comparator.comparing(method -> !hasName(method)))
             .toList();
     this.setters =
         owner.methods.stream()
             .filter(method -> method.getParameterCount() == 1)
             .filter(method -> method.getName().startsWith("set"))
-            .filter(method -> hasName(method) || name.equals("is" + method.getName().substring(3)))
+            .filter(
+                method -> hasName(method) || name.equals("is" + sourceName(method).substring(3)))
             .toList();
     this.onField = JacksonAnnotations.on(field.stream().toList());
     this.onGetters = JacksonAnnotations.on(getters);
@@ -73,7 +75,7 @@ final class PropertyMembers {
 
   /** Returns whether the method has this property's name after a prefix such as {@code get}. */
   private boolean hasName(Method method) {
-    String text = method.getName();
+    String text = sourceName(method);
     int prefix =
         text.startsWith("is") ? 2 : text.startsWith("get") || text.startsWith("set") ? 3 : 0;
     if (prefix == 0 || (text.startsWith("set") && method.getParameterCount() == 0)) {
@@ -83,6 +85,11 @@ final class PropertyMembers {
     return rest.equals(name)
         || rest.equals(Character.toUpperCase(name.charAt(0)) + name.substring(1))
         || beanName(method).equals(Optional.of(name));
+  }
+
+  /** Removes the suffix that Kotlin appends for a value class or an internal property. */
+  private static String sourceName(Method method) {
+    return KOTLIN_SUFFIX.matcher(method.getName()).replaceFirst("");
   }
 
   static boolean isGetter(Method method) {

@@ -140,6 +140,8 @@ final class ObjectSchemas {
     Shape shape = field.shape();
     boolean nullable =
         !isRequiredComponent(owner, field)
+            && (field.component() == JsonField.COMPUTED
+                || !owner.declaration(field.component()).nonNull())
             && !shape.rawType().isPrimitive()
             && !(shape instanceof Shape.Items || shape instanceof Shape.Entries);
     return nullable && !(shape instanceof Shape.Maybe)
