@@ -139,14 +139,18 @@ final class ObjectSchemas {
   private ObjectNode value(CompositeShape owner, JsonField field) {
     Shape shape = field.shape();
     boolean nullable =
-        !isRequiredComponent(owner, field)
-            && (field.component() == JsonField.COMPUTED
-                || !owner.declaration(field.component()).nonNull())
+        canBeNull(owner, field)
             && !shape.rawType().isPrimitive()
             && !(shape instanceof Shape.Items || shape instanceof Shape.Entries);
     return nullable && !(shape instanceof Shape.Maybe)
         ? Schemas.orNull(schemas.of(shape))
         : schemas.of(shape);
+  }
+
+  private static boolean canBeNull(CompositeShape owner, JsonField field) {
+    return field.component() == JsonField.COMPUTED
+        ? !field.inclusion().omits().test(null)
+        : !isRequiredComponent(owner, field) && !owner.declaration(field.component()).nonNull();
   }
 
   private static boolean isAlwaysWritten(CompositeShape owner, JsonField field) {

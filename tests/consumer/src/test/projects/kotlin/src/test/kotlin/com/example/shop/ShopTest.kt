@@ -127,7 +127,7 @@ class ShopTest {
 
         val expected = """
             {"sku":"t-1","name":"Tea","brand":"Acme","size":"SMALL","stock":10,"label":"new","tags":["general"],
-             "discounts":[],"related":[],"isActive":true,"shelf":"A1","title":"Acme Tea"}
+             "discounts":[],"related":[],"isActive":true,"shelf":"A1","title":"Acme Tea","slug":"acme tea"}
         """
         assertEquals(json(expected), json(response.body()))
     }
@@ -139,7 +139,7 @@ class ShopTest {
 
         val response = post(mesh.ingress("/cbor/publish"), """{"product":{$fields,"label":null}}""")
 
-        assertEquals(json("""{$fields,"title":"Acme Tea"}"""), json(response.body()))
+        assertEquals(json("""{$fields,"title":"Acme Tea","slug":"acme tea"}"""), json(response.body()))
     }
 
     @Test
