@@ -58,8 +58,9 @@ class HowToPageTest {
     String page = Files.readString(Path.of("../../docs/how-to/keyed-services.md"));
 
     assertThat(blocks(page.substring(page.indexOf("## Messages without a key"))))
-        .hasSize(2)
-        .allSatisfy(compiledIn("ForKeyTest"));
+        .map(block -> block.indent(4))
+        .hasSize(3)
+        .allSatisfy(compiledIn("ForKeyTest", "EntityKeyRoutesTest"));
   }
 
   private static List<String> blocks(String page) {

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A service that is exposed over HTTP. Each operation has a default route, {@code POST
- * /{service}/{operation}}, in addition to any declared routes. Immutable.
+ * /{service}/{operation}}, in addition to any declared routes. A service whose routes pass an
+ * entity key has no default routes. Immutable.
  *
  * @param <C> the service's protocol
  * @hidden
@@ -58,14 +59,16 @@ public final class ExposedService<C> {
    */
   public static <C> ExposedService<C> of(ServiceContract<C> contract, IngressRoutes<C> declared) {
     RouteFindings findings = new RouteFindings();
-    List<Route<C>> routes = new ArrayList<>();
-    for (Operation<C> operation : contract.operations()) {
-      if (operation.hasDefaultRoute()) {
-        routes.add(defaultRoute(contract, operation));
-      }
-    }
     RouteBuilder<C> builder = new RouteBuilder<>(contract, findings);
     declared.declare(builder);
+    List<Route<C>> routes = new ArrayList<>();
+    if (passEntityKey(builder.routes())) {
+      requireEntityKey(builder.routes(), findings);
+    } else {
+      contract.operations().stream()
+          .filter(Operation::hasDefaultRoute)
+          .forEach(operation -> routes.add(defaultRoute(contract, operation)));
+    }
     routes.addAll(builder.routes());
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
@@ -84,6 +87,26 @@ public final class ExposedService<C> {
     for (MappingProblem warning : check.warnings()) {
       LOG.warn("JSON mapping of service '{}': {}", contract.name(), warning);
     }
+  }
+
+  private static <C> boolean passEntityKey(List<Route<C>> routes) {
+    return routes.stream().anyMatch(route -> route.request().entityKey().isPresent());
+  }
+
+  private static <C> void requireEntityKey(List<Route<C>> routes, RouteFindings findings) {
+    for (Route<C> route : routes) {
+      if (route.request().entityKey().isEmpty()) {
+        findings.setCurrentRoute(route.label());
+        findings.add(
+            "the route has no entity key, but other routes of the service have one",
+            "Add a path parameter for the key, and pass its name to entityKey()");
+      }
+    }
+  }
+
+  /** Returns whether the routes pass an entity key outside the message. */
+  public boolean passesEntityKey() {
+    return passEntityKey(routes);
   }
 
   /** Returns the contract of the exposed service. */

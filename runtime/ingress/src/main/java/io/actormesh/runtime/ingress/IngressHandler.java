@@ -231,6 +231,7 @@ final class IngressHandler {
             ? routes.findForWebSocket(path)
             : routes.find(request.method(), path);
     exchange.route = match.route();
+    exchange.entityKey = match.route().entityKey(match.values());
     exchange.routeObserver = counters.of(match.route());
     if (exchange.record != null) {
       exchange.routeObserver = exchange.record.wrap(exchange.routeObserver);
@@ -335,7 +336,8 @@ final class IngressHandler {
         session,
         true,
         exchange.record == null ? null : exchange.record.report,
-        exchange.messageBytes);
+        exchange.messageBytes,
+        exchange.entityKey);
   }
 
   /**

@@ -51,7 +51,7 @@ final class ReplyResponses {
     ResponseCase selected = mapping.select(content);
     List<HttpHeader> headers = new ArrayList<>(selected.headers().size());
     for (HeaderTemplate header : selected.headers()) {
-      String value = header.expand(exchange.message, reply);
+      String value = header.expand(exchange.entityKey, exchange.message, reply);
       if (value != null) {
         headers.add(RawHeader.create(header.name(), value));
       }

@@ -61,6 +61,9 @@ public final class RequestExchange {
   /** Whether the request is passed to the application's Pekko HTTP routes. */
   boolean applicationRoute;
 
+  /** The entity key from the request's path, or null if the route has no key parameter. */
+  @Nullable String entityKey;
+
   /** The observer that records the request's metrics, or null until the route is known. */
   public @Nullable RouteObserver routeObserver;
 

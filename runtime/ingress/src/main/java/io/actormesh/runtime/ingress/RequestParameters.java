@@ -57,7 +57,10 @@ final class RequestParameters {
     }
     Map<String, List<String>> parameters = names.byComponent(received);
     for (int i = 0; i < values.size(); i++) {
-      parameters.put(route.parameters().get(i), List.of(values.get(i)));
+      String name = route.parameters().get(i);
+      if (!mapping.isKeyOnly(name, route.operation().message())) {
+        parameters.put(name, List.of(values.get(i)));
+      }
     }
     mapping.readHeaders(request, route.operation().message(), parameters);
     return parameters;

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  * the message record that has the same name. The remaining components are read from the JSON body.
  * GET and DELETE requests have no body, so their remaining components are read from the query,
  * whether or not the template lists them. {@link RouteOptions} binds components to headers, cookies
- * or the whole body, and sets the statuses and headers of responses.
+ * or the whole body, passes a path parameter as the entity key, and sets the statuses and headers
+ * of responses.
  *
  * <p>Routes are validated when the service is exposed, and all problems are reported in a single
  * {@link RouteException}. Not thread-safe.

@@ -38,6 +38,7 @@ public final class RouteOptions {
   private final List<HeaderParameter> requestHeaders = new ArrayList<>();
   private final List<ReplyStatus> replyStatuses = new ArrayList<>();
   private final List<ResponseHeader> responseHeaders = new ArrayList<>();
+  private Optional<String> entityKey = Optional.empty();
   private Optional<String> body = Optional.empty();
   private Optional<Integer> status = Optional.empty();
   private Optional<Integer> errorStatus = Optional.empty();
@@ -46,6 +47,21 @@ public final class RouteOptions {
 
   RouteOptions(RouteFindings findings) {
     this.findings = findings;
+  }
+
+  /**
+   * Passes a path parameter as the entity key, for a service that is hosted with {@code
+   * Placement.keyed()}. The parameter does not have to be a component of the message. If a
+   * component has the same name, it also receives the value.
+   *
+   * <p>All routes of such a service need this option. The service has no default routes, because
+   * their paths contain no key.
+   */
+  @CanIgnoreReturnValue
+  public RouteOptions entityKey(String parameter) {
+    checkFirstCall("entityKey");
+    entityKey = Optional.of(parameter);
+    return this;
   }
 
   /**
@@ -131,8 +147,9 @@ public final class RouteOptions {
    * Adds a header to the responses whose status is below 400.
    *
    * <p>The template can contain placeholders for the reply, the request's message and their
-   * components, such as {@code {reply}}, {@code {reply.id}} and {@code {request.user.name}}. Values
-   * are percent-encoded. With a plus sign, as in {@code {+reply.url}}, only control characters and
+   * components, such as {@code {reply}}, {@code {reply.id}} and {@code {request.user.name}}. The
+   * placeholder {@code {key}} is the {@linkplain #entityKey entity key}. Values are
+   * percent-encoded. With a plus sign, as in {@code {+reply.url}}, only control characters and
    * non-ASCII characters are encoded. The header is omitted if a value is null or empty.
    */
   @CanIgnoreReturnValue
@@ -153,7 +170,7 @@ public final class RouteOptions {
 
   RouteDeclaration declaration() {
     return new RouteDeclaration(
-        new RequestMapping(body, requestHeaders),
+        new RequestMapping(entityKey, body, requestHeaders),
         status,
         replyStatuses,
         errorStatus,

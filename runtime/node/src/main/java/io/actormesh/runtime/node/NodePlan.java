@@ -109,6 +109,9 @@ public record NodePlan(
     findings.addAll(ServicePublication.check(settings, application, exposed));
     findings.addAll(SettingsCheck.check(settings, deadlines(contracts.values(), policies)));
     if (settings.ingress().port().isPresent()) {
+      for (ExposedService<?> exposedService : exposed) {
+        ExposureFindings.check(exposedService, declared, findings);
+      }
       findings.addAll(Ingress.check(settings.ingress().security(), exposed, !httpRoutes.isEmpty()));
     }
     if (!httpRoutes.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param protocol the service's protocol
  * @param operation the operation that the route calls
  * @param pathParameters the names of the path parameters in order, each of which is a message
- *     component
+ *     component or the entity key
  * @param queryParameters the names of the components that are read from the query, in any order
  * @param takesBody whether the remaining components are read from the request body
  * @param lastEventId the component that receives the {@code Last-Event-ID} header, which overrides

@@ -94,10 +94,13 @@ final class OperationWriter {
   private ArrayNode parameters(ApiRoute route, List<String> pathNames, Optional<JsonNode> example) {
     ArrayNode parameters = JsonTrees.object().arrayNode();
     for (int i = 0; i < pathNames.size(); i++) {
-      Component component = component(route, route.pathParameters().get(i));
+      String name = route.pathParameters().get(i);
       ObjectNode parameter =
-          parameter(route, component, example).put("name", pathNames.get(i)).put("in", "path");
-      parameters.add(parameter.put("required", true));
+          route.request().isKeyOnly(name, route.operation().message())
+              ? entityKey(name)
+              : parameter(route, component(route, name), example);
+      parameters.add(
+          parameter.put("name", pathNames.get(i)).put("in", "path").put("required", true));
     }
     for (String name : route.queryParameters()) {
       Component component = component(route, name);
@@ -115,6 +118,13 @@ final class OperationWriter {
     }
     OpenApiHeaders.addParameters(parameters, info, route);
     return parameters;
+  }
+
+  private static ObjectNode entityKey(String name) {
+    ObjectNode parameter =
+        JsonTrees.object("name", name).put("description", "The key of the entity.");
+    parameter.putObject("schema").put("type", "string");
+    return parameter.put("example", "key-1");
   }
 
   private ObjectNode lastEventId(JsonField component) {

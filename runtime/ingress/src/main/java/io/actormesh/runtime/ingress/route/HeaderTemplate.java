@@ -11,6 +11,7 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -30,7 +31,7 @@ public final class HeaderTemplate {
   private static final int MAX_LENGTH = 8192;
 
   private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\{(?<plus>\\+?)(?<root>request|reply)(?<path>(?:\\.[^.{}]+)*)}");
+      Pattern.compile("\\{(?<plus>\\+?)(?<root>key|request|reply)(?<path>(?:\\.[^.{}]+)*)}");
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private static final IntPredicate PRINTABLE = c -> c >= ' ' && c <= '~';
@@ -45,13 +46,23 @@ public final class HeaderTemplate {
    */
   private static final IntPredicate COOKIE_OCTET = PRINTABLE.and(c -> " \",;\\".indexOf(c) < 0);
 
-  /** A placeholder, the characters that it does not encode, and the text that precedes it. */
-  private record Part(
-      String prefix,
-      boolean request,
-      ValuePath path,
-      Function<@Nullable Object, @Nullable String> format,
-      IntPredicate unencoded) {}
+  /** The value with which a placeholder starts. */
+  private enum Root {
+    KEY,
+    REQUEST,
+    REPLY
+  }
+
+  /**
+   * A placeholder, the characters that it does not encode, and the text that precedes it. The path
+   * is null for the entity key, which has no components.
+   */
+  private record Part(String prefix, Root root, @Nullable ValuePath path, Function<@Nullable Object, @Nullable String> format, IntPredicate unencoded) {
+
+    @Nullable Object value(@Nullable String key, @Nullable Object message, Object reply) {
+      return path == null ? key : path.get(root == Root.REQUEST ? message : reply);
+    }
+  }
 
   private final String name;
   private final List<Part> parts;
@@ -82,7 +93,8 @@ public final class HeaderTemplate {
     if (literals.contains("{") || literals.contains("}")) {
       findings.add(
           label + " has an invalid placeholder in '" + template + "'",
-          "Start each placeholder with reply or request, as in {reply.id} or {request.user.name}");
+          "Start each placeholder with reply or request, as in {reply.id} or {request.user.name},"
+              + " or use {key} for the entity key");
       return false;
     }
     return true;
@@ -91,31 +103,36 @@ public final class HeaderTemplate {
   /**
    * Resolves the placeholders of a template. Returns empty unless all of them refer to scalars.
    *
+   * @param hasKey whether the route has an entity key
    * @param bound selects the message components that the route binds by name
    * @param reply the shape of the reply, or empty if the operation is one-way
    */
   static Optional<HeaderTemplate> resolve(
-      String name, String template, Shape message, Predicate<String> bound, Optional<Shape> reply) {
+      String name, String template, boolean hasKey, Shape message, Predicate<String> bound, Optional<Shape> reply) {
     IntPredicate unencoded = name.equalsIgnoreCase("Set-Cookie") ? COOKIE_OCTET : UNRESERVED;
     List<Part> parts = new ArrayList<>();
     Matcher placeholder = PLACEHOLDER.matcher(template);
     int end = 0;
     while (placeholder.find()) {
-      boolean request = placeholder.group("root").equals("request");
+      Root root = Root.valueOf(placeholder.group("root").toUpperCase(Locale.ROOT));
       List<String> names = List.of(placeholder.group("path").split("\\.", -1));
       List<String> steps = names.subList(1, names.size());
       Optional<ValuePath> path =
-          request
-              ? ValuePath.inRequest(message, steps, bound)
-              : reply.flatMap(root -> ValuePath.inReply(root, steps));
+          switch (root) {
+            case KEY -> Optional.empty();
+            case REQUEST -> ValuePath.inRequest(message, steps, bound);
+            case REPLY -> reply.flatMap(shape -> ValuePath.inReply(shape, steps));
+          };
       Optional<Function<@Nullable Object, @Nullable String>> format =
-          path.flatMap(found -> JsonText.formatter(found.shape()));
-      if (path.isEmpty() || format.isEmpty()) {
+          root == Root.KEY && hasKey && steps.isEmpty()
+              ? Optional.of(key -> (String) key)
+              : path.flatMap(found -> JsonText.formatter(found.shape()));
+      if (format.isEmpty()) {
         return Optional.empty();
       }
       String prefix = template.substring(end, placeholder.start());
       boolean plus = !placeholder.group("plus").isEmpty();
-      parts.add(new Part(prefix, request, path.get(), format.get(), plus ? PRINTABLE : unencoded));
+      parts.add(new Part(prefix, root, path.orElse(null), format.get(), plus ? PRINTABLE : unencoded));
       end = placeholder.end();
     }
     return Optional.of(new HeaderTemplate(name, parts, template.substring(end)));
@@ -126,20 +143,21 @@ public final class HeaderTemplate {
   }
 
   boolean readsMessage() {
-    return parts.stream().anyMatch(Part::request);
+    return parts.stream().anyMatch(part -> part.root() == Root.REQUEST);
   }
 
   /**
    * Returns the value of the header, or null if the value of a placeholder is absent. An empty
    * string counts as absent, because it could turn a path into {@code //host}.
    *
+   * @param key the entity key, or null if the route has none
    * @param message the request's message; may be null unless a placeholder refers to it
    * @throws InvalidRequestException if the value is longer than 8,192 characters
    */
-  public @Nullable String expand(@Nullable Object message, Object reply) {
+  public @Nullable String expand(@Nullable String key, @Nullable Object message, Object reply) {
     StringBuilder result = new StringBuilder();
     for (Part part : parts) {
-      String text = part.format().apply(part.path().get(part.request() ? message : reply));
+      String text = part.format().apply(part.value(key, message, reply));
       if (text == null || text.isEmpty()) {
         return null;
       }

@@ -9,20 +9,34 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
-/** The message components that a route binds to the whole body, headers and cookies. Immutable. */
+/** The bindings of a route for the entity key, the whole body, headers and cookies. Immutable. */
 public final class RequestMapping {
 
   /** The mapping of a route without options. */
-  public static final RequestMapping DEFAULT = new RequestMapping(Optional.empty(), List.of());
+  public static final RequestMapping DEFAULT =
+      new RequestMapping(Optional.empty(), Optional.empty(), List.of());
 
+  private final Optional<String> entityKey;
   private final List<HeaderParameter> headers;
   private final JsonBinding json;
 
-  public RequestMapping(Optional<String> body, List<HeaderParameter> headers) {
+  public RequestMapping(
+      Optional<String> entityKey, Optional<String> body, List<HeaderParameter> headers) {
+    this.entityKey = entityKey;
     this.headers = List.copyOf(headers);
     Map<String, String> labels = new HashMap<>();
     headers.forEach(header -> labels.put(header.component(), header.label()));
     this.json = new JsonBinding(body, labels);
+  }
+
+  /** Returns the name of the path parameter that contains the entity key, if any. */
+  public Optional<String> entityKey() {
+    return entityKey;
+  }
+
+  /** Returns whether a path parameter contains the entity key and is not a message component. */
+  public boolean isKeyOnly(String parameter, CompositeShape message) {
+    return parameter.equals(entityKey.orElse(null)) && ValuePath.indexOf(message, parameter) < 0;
   }
 
   /** Returns the component that is bound to the whole body, if any. */

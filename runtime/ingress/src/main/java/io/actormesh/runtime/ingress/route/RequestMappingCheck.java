@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Validates the body, header and cookie bindings of one route. */
+/** Validates the entity key, body, header and cookie bindings of one route. */
 final class RequestMappingCheck {
 
   private final Operation<?> operation;
@@ -29,6 +29,7 @@ final class RequestMappingCheck {
   void check(RouteMethod method, RouteTemplate template, RequestMapping request) {
     template.parameters().forEach(name -> sources.put(name, "a path parameter"));
     template.query().forEach(name -> sources.put(name, "a query parameter"));
+    request.entityKey().ifPresent(parameter -> checkEntityKey(template, parameter));
     request.body().ifPresent(component -> checkBody(method, component));
     Set<String> labels = new HashSet<>();
     for (HeaderParameter header : request.headers()) {
@@ -38,6 +39,14 @@ final class RequestMappingCheck {
       }
       HeaderNames.checkRequest(header, findings);
       bind(header.component(), label).ifPresent(component -> checkType(header, component));
+    }
+  }
+
+  private void checkEntityKey(RouteTemplate template, String parameter) {
+    if (!template.parameters().contains(parameter)) {
+      findings.add(
+          "entityKey '" + parameter + "' is not a path parameter",
+          "Add {" + parameter + "} to the path, or pass the name of another path parameter");
     }
   }
 

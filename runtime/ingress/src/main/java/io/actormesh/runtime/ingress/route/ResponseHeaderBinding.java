@@ -86,6 +86,7 @@ final class ResponseHeaderBinding {
       return;
     }
     Set<String> available = new LinkedHashSet<>();
+    boolean hasKey = declared.request().entityKey().isPresent();
     boolean matched = false;
     boolean added = false;
     boolean repeated = false;
@@ -96,7 +97,7 @@ final class ResponseHeaderBinding {
         Optional<Shape> reply = reply(response, members);
         reply.ifPresent(shape -> available.addAll(placeholders("reply", shape)));
         Optional<HeaderTemplate> template =
-            HeaderTemplate.resolve(name, header.template(), operation.message(), bound, reply);
+            HeaderTemplate.resolve(name, header.template(), hasKey, operation.message(), bound, reply);
         if (template.isPresent()) {
           added = true;
           repeated |= response.hasHeader(name) && !HeaderNames.isRepeatable(name);
@@ -117,7 +118,7 @@ final class ResponseHeaderBinding {
               + ": a placeholder in '"
               + header.template()
               + "' does not refer to a scalar value, or refers to a field that is hidden from JSON",
-          "Use a string, number, enum or other scalar in " + available);
+          "Use a string, number, enum or other scalar in " + available + (hasKey ? ", or {key}" : ". {key} requires entityKey()"));
     }
   }
 

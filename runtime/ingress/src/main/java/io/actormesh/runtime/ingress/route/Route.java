@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP route and the operation that it maps to. Routes are compared by identity.
@@ -18,6 +19,7 @@ public final class Route<C> {
   private final ServiceContract<C> contract;
   private final Operation<C> operation;
   private final List<String> parameters;
+  private final int keyIndex;
   private final Set<String> query;
   private final QueryNames queryNames;
   private final RequestMapping request;
@@ -42,6 +44,7 @@ public final class Route<C> {
     this.contract = contract;
     this.operation = operation;
     this.parameters = template.parameters();
+    this.keyIndex = request.entityKey().map(parameters::indexOf).orElse(-1);
     this.queryNames = new QueryNames(operation.message(), template);
     this.query = Set.copyOf(query.stream().filter(queryNames::binds).toList());
     this.request = request;
@@ -68,6 +71,15 @@ public final class Route<C> {
   /** Returns the names of the path parameters, in order. */
   public List<String> parameters() {
     return parameters;
+  }
+
+  /**
+   * Returns the entity key of a request, or null if this route has no key parameter.
+   *
+   * @param values the values of the path parameters, in order
+   */
+  public @Nullable String entityKey(List<String> values) {
+    return keyIndex < 0 ? null : values.get(keyIndex);
   }
 
   /** Returns the Java names of the components that the query supplies. */

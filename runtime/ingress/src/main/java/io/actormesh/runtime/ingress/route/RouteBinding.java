@@ -42,7 +42,7 @@ public final class RouteBinding<C> {
       RouteDeclaration declared) {
     RequestMapping request = declared.request();
     List<String> query = query(method, template, operation, request);
-    check(method, template, operation, query);
+    check(method, template, operation, query, request);
     new RequestMappingCheck(operation, findings).check(method, template, request);
     Predicate<String> bound =
         name ->
@@ -103,10 +103,16 @@ public final class RouteBinding<C> {
   }
 
   private void check(
-      RouteMethod method, RouteTemplate template, Operation<C> operation, List<String> query) {
+      RouteMethod method,
+      RouteTemplate template,
+      Operation<C> operation,
+      List<String> query,
+      RequestMapping request) {
     List<Component> components = operation.message().components();
     Set<String> bound = new HashSet<>();
-    template.parameters().forEach(name -> checkParameter(name, "path", operation, components));
+    template.parameters().stream()
+        .filter(name -> !request.isKeyOnly(name, operation.message()))
+        .forEach(name -> checkParameter(name, "path", operation, components));
     bound.addAll(template.parameters());
     QueryNames names = new QueryNames(operation.message(), template);
     for (String name : query) {
@@ -140,9 +146,12 @@ public final class RouteBinding<C> {
       findings.add(
           uriPart + " parameter '" + name + "' is not a component of " + simpleName(operation),
           "Use one of "
-              + components.stream()
-                  .map(Component::name)
-                  .collect(Collectors.joining(", ", "[", "]")));
+              + components.stream().map(Component::name).collect(Collectors.joining(", ", "[", "]"))
+              + (uriPart.equals("path")
+                  ? ", or declare entityKey(\""
+                      + name
+                      + "\") if the parameter is the key of a keyed service"
+                  : ""));
     } else if (!isBindable(component.get().shape(), uriPart)) {
       findings.add(
           "component '"

@@ -175,6 +175,17 @@ public final class RouteTable {
     List<String> segments =
         PathText.segments(path).stream().filter(segment -> !segment.isEmpty()).toList();
     ExposedService<?> service = segments.isEmpty() ? null : services.get(segments.get(0));
+    if (service != null && service.passesEntityKey()) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND,
+          "No route matches "
+              + method.name()
+              + " "
+              + path
+              + ". Available routes: "
+              + String.join(", ", service.describe())
+              + ".");
+    }
     if (service != null && segments.size() == 1) {
       return ProblemDetails.of(
           FailureCode.NOT_FOUND,
