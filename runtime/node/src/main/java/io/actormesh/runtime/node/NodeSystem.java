@@ -83,10 +83,7 @@ final class NodeSystem {
         started.add(
             "actor system",
             StopPhase.ACTOR_SYSTEM,
-            ActorSystem.create(
-                plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
-                plan.system().name(),
-                SystemSerializers.setup(plan, config.system())),
+            IndexedProperties.hideDuring(config.system(), () -> create(plan, config)),
             NodeSystem::terminate);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
@@ -110,6 +107,13 @@ final class NodeSystem {
         settings.tls().enabled()
             ? Optional.of(ClusterTls.of(actors.classicSystem()))
             : Optional.empty();
+  }
+
+  private static ActorSystem<Void> create(NodePlan plan, NodeConfig config) {
+    return ActorSystem.create(
+        plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
+        plan.system().name(),
+        SystemSerializers.setup(plan, config.system()));
   }
 
   /** Terminates the actor system without running the coordinated shutdown. */
