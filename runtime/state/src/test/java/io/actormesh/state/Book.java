@@ -68,7 +68,9 @@ final class Book extends EventSourcedBehavior<Book.Command, Book.Event, Book.Sta
             Borrow.class,
             (state, borrow) ->
                 state.reader.isEmpty()
-                    ? Effect().persist(new Borrowed(borrow.reader)).thenReply(borrow.replyTo, lent -> StatusReply.ack())
+                    ? Effect()
+                        .persist(new Borrowed(borrow.reader))
+                        .thenReply(borrow.replyTo, lent -> StatusReply.ack())
                     : Effect().reply(borrow.replyTo, StatusReply.error("The book is on loan")))
         .build();
   }

@@ -59,7 +59,8 @@ class ComingFromPekkoTest {
           return new LoanRoutes(context.system(), isbn -> books.forKey(isbn).ref()).route();
         });
     node.expose(
-        BOOK, http -> http.get("/books/{isbn}", Book.GetState.class, route -> route.entityKey("isbn")));
+        BOOK,
+        http -> http.get("/books/{isbn}", Book.GetState.class, route -> route.entityKey("isbn")));
   }
 
   @BeforeEach
@@ -67,7 +68,8 @@ class ComingFromPekkoTest {
     mesh.awaitVisible("book", 1);
   }
 
-  private static HttpResponse<String> borrow(MeshCluster mesh, String isbn, String apiKey) throws Exception {
+  private static HttpResponse<String> borrow(MeshCluster mesh, String isbn, String apiKey)
+      throws Exception {
     return send(
         HttpRequest.newBuilder(mesh.uri(mesh.node(0), "/loans/" + isbn))
             .header("X-API-Key", apiKey)
@@ -108,7 +110,8 @@ class ComingFromPekkoTest {
         Files.readString(folder.resolve("Book.java"))
             + Files.readString(folder.resolve("ComingFromPekkoTest.java"));
 
-    assertThat(Pattern.compile("```(?:java|hocon)\n(.*?)```", Pattern.DOTALL).matcher(page).results())
+    assertThat(
+            Pattern.compile("```(?:java|hocon)\n(.*?)```", Pattern.DOTALL).matcher(page).results())
         .hasSize(6)
         .allSatisfy(block -> assertThat(sources).containsIgnoringWhitespaces(block.group(1)));
   }

@@ -30,9 +30,17 @@ final class LoanRoutes extends AllDirectives {
   Route route() {
     ExceptionHandler conflicts =
         ExceptionHandler.newBuilder()
-            .match(StatusReply.ErrorMessage.class, error -> complete(StatusCodes.CONFLICT, error.getMessage()))
+            .match(
+                StatusReply.ErrorMessage.class,
+                error -> complete(StatusCodes.CONFLICT, error.getMessage()))
             .build();
-    return handleExceptions(conflicts, () -> pathPrefix("loans", () -> path(isbn -> post(() -> formField("reader", reader -> borrow(isbn, reader))))));
+    return handleExceptions(
+        conflicts,
+        () ->
+            pathPrefix(
+                "loans",
+                () ->
+                    path(isbn -> post(() -> formField("reader", reader -> borrow(isbn, reader))))));
   }
 
   private Route borrow(String isbn, String reader) {

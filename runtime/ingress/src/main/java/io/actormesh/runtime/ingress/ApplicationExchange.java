@@ -176,12 +176,14 @@ public final class ApplicationExchange {
    * Completes the request with the problem document of a failure.
    *
    * @param adjust changes the problem before it is recorded and sent
+   * @param render changes the response that contains the problem document
    */
-  public HttpResponse fail(Throwable failure, UnaryOperator<ProblemDetails> adjust) {
+  public HttpResponse fail(
+      Throwable failure, UnaryOperator<ProblemDetails> adjust, UnaryOperator<HttpResponse> render) {
     ProblemDetails problem = adjust.apply(shared.completion().problem(exchange, failure));
     if (exchange.record != null) {
       exchange.record.onFailure(problem);
     }
-    return finish(Responses.problem(problem, exchange.head.requestId()));
+    return finish(render.apply(Responses.problem(problem, exchange.head.requestId())));
   }
 }

@@ -190,8 +190,10 @@ class ApplicationRoutesTest {
   @Test
   void otherExceptionsGive500WithoutDetails() throws Exception {
     for (String path : List.of("/bug", "/error")) {
-      assertThat(assertResponse(post(path, "text/plain", "x"), 500, "request ID r1").body())
-          .doesNotContain("hunter2");
+      HttpResponse<String> response = send(post(path, "text/plain", "x"));
+      assertThat(response.statusCode()).isEqualTo(500);
+      assertThat(response.body()).isEqualTo("There was an internal server error.");
+      assertThat(header(response, "X-Request-Id")).isEqualTo("r1");
     }
   }
 
@@ -199,8 +201,8 @@ class ApplicationRoutesTest {
   @EnumSource
   void invalidResponsesCannotCorruptTheConnection(Version version) throws Exception {
     connect(version);
-    assertResponse(get("/header?name=X-A&value=a%0D%0AX-B:b"), 500, "request ID r1");
-    assertResponse(get("/header?name=X%0AA&value=a"), 500, "request ID r1");
+    assertResponse(get("/header?name=X-A&value=a%0D%0AX-B:b"), 500, "internal server error");
+    assertResponse(get("/header?name=X%0AA&value=a"), 500, "internal server error");
     assertResponse(get("/header?name=Transfer-Encoding&value=chunked"), 200, "body");
     assertThatThrownBy(() -> send(get("/declared?length=3"))).isInstanceOf(IOException.class);
     assertThatThrownBy(() -> send(get("/declared?length=9"))).isInstanceOf(IOException.class);

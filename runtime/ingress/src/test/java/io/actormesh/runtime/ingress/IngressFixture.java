@@ -43,7 +43,12 @@ public final class IngressFixture implements AutoCloseable {
 
   public static final HttpOptions HTTP = parseSettings("", Map.of()).http();
 
-  public final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "ingress-test");
+  public final ActorSystem<Void> system =
+      ActorSystem.create(
+          Behaviors.empty(),
+          "ingress-test",
+          ConfigFactory.parseString("pekko.http.server.transparent-head-requests = on")
+              .withFallback(ConfigFactory.load()));
   private final LinkLoops loops = LinkLoops.start("ingress-test", 0);
   public final FakeGateway gateway = new FakeGateway();
   public final RecordingObserver observer = new RecordingObserver();

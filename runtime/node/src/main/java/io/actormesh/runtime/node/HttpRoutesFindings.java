@@ -1,10 +1,11 @@
 package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -49,7 +50,7 @@ final class HttpRoutesFindings {
     if (!config.hasPath(root)) {
       return;
     }
-    Config defaults = ConfigFactory.defaultReference(HttpRoutesFindings.class.getClassLoader());
+    Config defaults = PekkoDefaults.section(config, root).atPath(root);
     Map<String, String> fixes = new TreeMap<>();
     for (var entry : config.getConfig(root).entrySet()) {
       String path = root + "." + entry.getKey();
@@ -58,7 +59,9 @@ final class HttpRoutesFindings {
       boolean parser = root.equals(PARSING) || path.startsWith(SERVER_PARSING);
       boolean changed =
           !defaults.hasPath(path) || !defaults.getValue(path).equals(entry.getValue());
-      if (changed && (equivalent != null || !parser)) {
+      if (changed
+          && !path.equals(ApplicationRoutes.TRANSPARENT_HEAD)
+          && (equivalent != null || !parser)) {
         fixes.put(
             path,
             equivalent == null

@@ -37,7 +37,8 @@ public final class KeyedPlacement {
    * interface. Keep every constant and record that stored data may contain, annotate a renamed
    * element with {@code @FormerName}, and do not change the type of a field.
    *
-   * @param types the event, snapshot and state types, each of which is a record, a class or an interface
+   * @param types the event, snapshot and state types, each of which is a record, a class or an
+   *     interface
    */
   public KeyedPlacement storing(Class<?>... types) {
     List<Class<?>> all = new ArrayList<>(stored);

@@ -303,7 +303,7 @@ class HttpRoutesTest {
     Config config =
         ConfigFactory.parseString(
             "pekko.http.server { request-timeout = 1 m, parsing { max-content-length = 1g,"
-                + " max-part-count = 5 } }");
+                + " max-part-count = 5 }, transparent-head-requests = on }");
     ApplicationConfig application = new ApplicationConfig();
     application.add(config);
     NodePlan plan =

@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs the application's Pekko HTTP routes. Thread-safe. */
 public final class ApplicationRoutes {
 
+  /** The only setting of Pekko's server that applies to the routes. */
+  public static final String TRANSPARENT_HEAD = "pekko.http.server.transparent-head-requests";
+
   private static final AttributeKey<RouteExecution> EXECUTION =
       AttributeKey.create("route-execution", RouteExecution.class);
 
@@ -82,7 +85,11 @@ public final class ApplicationRoutes {
     this.queued =
         new ConcurrencyLimiter(
             "ingress.max-in-flight", new FixedLimit(settings.requests().maxInFlight()));
-    Route all = withHeadAsGet(routes.stream().reduce(Route::orElse).orElseThrow());
+    Route combined = routes.stream().reduce(Route::orElse).orElseThrow();
+    Route all =
+        system.settings().config().getBoolean(TRANSPARENT_HEAD)
+            ? withHeadAsGet(combined)
+            : combined;
     this.handler = attribute(EXECUTION, execution -> root(all, execution)).handler(system);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.MalformedRequestContentRejection;
 import org.apache.pekko.http.javadsl.server.Rejection;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts the failures of the application's routes to problem documents. Immutable. */
+/** Converts the failures of the application's routes to responses. Immutable. */
 final class RouteFailures {
 
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationRoutes.class);
@@ -49,7 +50,7 @@ final class RouteFailures {
     return null;
   }
 
-  /** Completes the request with the problem document of a failure, and returns the response. */
+  /** Completes the request with a failure, and returns the response. */
   HttpResponse respond(ApplicationExchange request, Throwable failure) {
     Throwable cause = unwrap(failure);
     boolean expected = isExpected(cause);
@@ -62,7 +63,17 @@ final class RouteFailures {
     // An exception keeps the status 500 that it has on Pekko's server, unless the scope is ALL.
     boolean inScope =
         expected ? scope != UnknownOutcomeScope.NONE : scope == UnknownOutcomeScope.ALL;
-    return request.fail(reported, problem -> withRetrySafety(request, problem, inScope));
+    return request.fail(
+        reported,
+        problem -> withRetrySafety(request, problem, inScope),
+        response -> expected ? response : withPekkosBody(response));
+  }
+
+  /** Gives a response with status 500 the body that Pekko's server sends for an exception. */
+  private static HttpResponse withPekkosBody(HttpResponse response) {
+    return response.status().intValue() == 500
+        ? response.withEntity(StatusCodes.INTERNAL_SERVER_ERROR.defaultMessage())
+        : response;
   }
 
   /**

@@ -57,7 +57,12 @@ public final class HeaderTemplate {
    * A placeholder, the characters that it does not encode, and the text that precedes it. The path
    * is null for the entity key, which has no components.
    */
-  private record Part(String prefix, Root root, @Nullable ValuePath path, Function<@Nullable Object, @Nullable String> format, IntPredicate unencoded) {
+  private record Part(
+      String prefix,
+      Root root,
+      @Nullable ValuePath path,
+      Function<@Nullable Object, @Nullable String> format,
+      IntPredicate unencoded) {
 
     @Nullable Object value(@Nullable String key, @Nullable Object message, Object reply) {
       return path == null ? key : path.get(root == Root.REQUEST ? message : reply);
@@ -108,7 +113,12 @@ public final class HeaderTemplate {
    * @param reply the shape of the reply, or empty if the operation is one-way
    */
   static Optional<HeaderTemplate> resolve(
-      String name, String template, boolean hasKey, Shape message, Predicate<String> bound, Optional<Shape> reply) {
+      String name,
+      String template,
+      boolean hasKey,
+      Shape message,
+      Predicate<String> bound,
+      Optional<Shape> reply) {
     IntPredicate unencoded = name.equalsIgnoreCase("Set-Cookie") ? COOKIE_OCTET : UNRESERVED;
     List<Part> parts = new ArrayList<>();
     Matcher placeholder = PLACEHOLDER.matcher(template);
@@ -132,7 +142,8 @@ public final class HeaderTemplate {
       }
       String prefix = template.substring(end, placeholder.start());
       boolean plus = !placeholder.group("plus").isEmpty();
-      parts.add(new Part(prefix, root, path.orElse(null), format.get(), plus ? PRINTABLE : unencoded));
+      parts.add(
+          new Part(prefix, root, path.orElse(null), format.get(), plus ? PRINTABLE : unencoded));
       end = placeholder.end();
     }
     return Optional.of(new HeaderTemplate(name, parts, template.substring(end)));

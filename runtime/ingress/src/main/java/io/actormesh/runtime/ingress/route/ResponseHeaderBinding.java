@@ -97,7 +97,8 @@ final class ResponseHeaderBinding {
         Optional<Shape> reply = reply(response, members);
         reply.ifPresent(shape -> available.addAll(placeholders("reply", shape)));
         Optional<HeaderTemplate> template =
-            HeaderTemplate.resolve(name, header.template(), hasKey, operation.message(), bound, reply);
+            HeaderTemplate.resolve(
+                name, header.template(), hasKey, operation.message(), bound, reply);
         if (template.isPresent()) {
           added = true;
           repeated |= response.hasHeader(name) && !HeaderNames.isRepeatable(name);
@@ -118,7 +119,9 @@ final class ResponseHeaderBinding {
               + ": a placeholder in '"
               + header.template()
               + "' does not refer to a scalar value, or refers to a field that is hidden from JSON",
-          "Use a string, number, enum or other scalar in " + available + (hasKey ? ", or {key}" : ". {key} requires entityKey()"));
+          "Use a string, number, enum or other scalar in "
+              + available
+              + (hasKey ? ", or {key}" : ". {key} requires entityKey()"));
     }
   }
 
