@@ -14,10 +14,15 @@ import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Rejects joining nodes that have a different mesh name or protocol version. Pekko instantiates
- * this class, which is registered in the module's reference.conf.
+ * Rejects joining nodes that have a different mesh name or protocol version, and prevents a mesh
+ * node and a plain Pekko node from joining each other. Pekko instantiates this class, which is
+ * registered in the module's reference.conf.
  */
 public final class MeshJoinConfigChecker extends JoinConfigCompatChecker {
+
+  private static final String PLAIN_PEKKO =
+      "the remote node runs Pekko without Actormesh, and a mesh cannot share a cluster with such"
+          + " nodes. Stop the Pekko cluster before you start the mesh, or use other seed nodes";
 
   @Override
   public Seq<String> requiredKeys() {
@@ -26,7 +31,12 @@ public final class MeshJoinConfigChecker extends JoinConfigCompatChecker {
 
   @Override
   public ConfigValidation check(Config remote, Config local) {
-    List<String> mismatches = CommonSettings.mismatches(values(remote), values(local));
+    // Every release reports its mesh name, so a node without any of the keys is not a mesh node.
+    Map<String, String> reported = values(remote);
+    List<String> mismatches =
+        reported.isEmpty()
+            ? List.of(PLAIN_PEKKO)
+            : CommonSettings.mismatches(reported, values(local));
     return mismatches.isEmpty()
         ? Valid$.MODULE$
         : new Invalid(CollectionConverters.asScala(mismatches).toList());

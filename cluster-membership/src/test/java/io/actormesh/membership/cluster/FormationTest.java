@@ -235,6 +235,31 @@ class FormationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  void meshNodeAndPlainPekkoNodeDoNotJoinEachOther(boolean meshNodeJoins) {
+    TestNode plain =
+        TestNode.create(
+            "plain",
+            """
+            actormesh.cluster { name = null, protocol-version = null }
+            pekko.cluster.configuration-compatibility-check.checkers.actormesh = ""
+            """);
+    TestNode mesh = node("mesh");
+    nodes.add(plain);
+    TestNode first = meshNodeJoins ? plain : mesh;
+    TestNode second = meshNodeJoins ? mesh : plain;
+    FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
+    TestNode.join(first.start(seeds));
+    try (LogLines log = LogLines.of("org.apache.pekko.cluster")) {
+      assertThat(failureOf(second.start(seeds).join()))
+          .hasMessageContaining("IncompatibleConfiguration");
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> log.hasLineContaining(mesh.address.toString(), "Pekko without Actormesh"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   void releaseThatChecksAdditionalKeyIsCompatibleWithPreviousRelease(boolean newerJoins) {
     TestNode older = TestNode.create("older", "actormesh.cluster.protocol-version = null");
     TestNode newer = node("newer");
