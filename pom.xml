@@ -49,6 +49,8 @@
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <!-- The version of both protobuf-java and protoc. It is not in the BOM, so an application can choose its own. -->
+    <protobuf.version>4.33.5</protobuf.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -67,6 +69,7 @@
     <swagger-parser.version>2.1.31</swagger-parser.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <playwright.version>1.60.0</playwright.version>
+    <grpc.version>1.85.0</grpc.version>
     <h2spec.version>0.6</h2spec.version>
     <kubernetes-mock.version>7.4.0</kubernetes-mock.version>
     <concurrency-limits.version>0.5.4</concurrency-limits.version>
@@ -155,6 +158,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

@@ -17,8 +17,6 @@
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <main.class>org.openjdk.jmh.Main</main.class>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <grpc.version>1.85.0</grpc.version>
-    <protobuf.version>4.33.5</protobuf.version>
     <vertx.version>5.0.7</vertx.version>
     <armeria.version>1.40.0</armeria.version>
   </properties>

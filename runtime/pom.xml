@@ -23,6 +23,7 @@
     <module>node</module>
     <module>testkit</module>
     <module>state</module>
+    <module>grpc</module>
   </modules>
 
   <properties>

@@ -88,6 +88,11 @@
       </dependency>
       <dependency>
         <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-grpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
         <artifactId>actormesh-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

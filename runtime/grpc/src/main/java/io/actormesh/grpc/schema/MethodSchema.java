@@ -1,0 +1,49 @@
+package io.actormesh.grpc.schema;
+
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.contract.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gRPC method of an operation, with the codecs of its messages. Immutable and thread-safe.
+ *
+ * <p>The decoding methods take one uncompressed message without the gRPC prefix, and do not retain
+ * the array. All methods report invalid data with a {@link CodecException} that names the field.
+ *
+ * @param <C> the service's protocol
+ */
+public interface MethodSchema<C> {
+
+  Operation<C> operation();
+
+  /** Returns the name of the method, such as {@code Greet}. */
+  String name();
+
+  /** Returns the HTTP/2 path of the method, such as {@code /greeter.v1.Greeter/Greet}. */
+  String path();
+
+  /**
+   * Returns whether the first message of a client stream is a head, which carries the components
+   * other than the stream. If not, every message is an element.
+   */
+  boolean hasHead();
+
+  /**
+   * Decodes the request of a unary or server-streaming call, or the head of a client stream. For a
+   * client stream without a head, pass an empty array. The reply reference of the result is null,
+   * and its streamed argument is a placeholder; see {@link Operation#withArgument}.
+   */
+  C decodeRequest(byte[] bytes, int offset, int length);
+
+  /** Decodes an element of a client stream. Fails if the message is a second head. */
+  Object decodeElement(byte[] bytes, int offset, int length);
+
+  /**
+   * Encodes the reply, or an element if the reply is a stream.
+   *
+   * @param reply the value, without its {@code StatusReply}; ignored for a one-way operation
+   * @param headroom the number of zero bytes that precede the message in the result, in which the
+   *     caller can write the gRPC prefix
+   */
+  byte[] encodeReply(@Nullable Object reply, int headroom);
+}
