@@ -133,7 +133,8 @@ public final class LinkLoops {
     return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
   }
 
-  Class<? extends SocketChannel> channel() {
+  /** Returns the client channel class that is compatible with these event loops. */
+  public Class<? extends SocketChannel> channel() {
     return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 }
