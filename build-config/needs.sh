@@ -227,3 +227,30 @@ need_networks() {
   echo "Installing iproute2"
   DEBIAN_FRONTEND=noninteractive quietly "$cache/apt.log" apt-get install -y --no-install-recommends iproute2
 }
+
+# Installs the gRPC libraries that build-config/node-grpc pins, and puts them on the NODE_PATH of Node.js programs.
+need_node_grpc() {
+  local pinned folder=$cache/node-grpc
+  pinned=$(dirname "${BASH_SOURCE[0]}")/node-grpc
+  export NODE_PATH=$folder/node_modules${NODE_PATH:+:$NODE_PATH}
+  ! cmp -s "$pinned/package-lock.json" "$folder/installed-lock.json" || return 0
+  echo "Fetching gRPC for Node.js"
+  mkdir -p "$folder"
+  cp "$pinned/.npmrc" "$pinned/package.json" "$pinned/package-lock.json" "$folder"
+  (cd "$folder" && quietly "$cache/node-grpc.log" npm ci) || exit 1
+  cp "$pinned/package-lock.json" "$folder/installed-lock.json"
+}
+
+# The gRPC tests call a node with grpcurl. They are skipped if neither grpcurl nor micromamba is installed.
+need_grpcurl() {
+  PATH=$PATH:$cache/grpcurl/bin
+  ! command -v grpcurl >/dev/null || return 0
+  if ! command -v micromamba >/dev/null; then
+    echo "Skipping the grpcurl tests: they require grpcurl on the PATH, or micromamba."
+    return 0
+  fi
+  mkdir -p "$cache"
+  echo "Fetching grpcurl"
+  quietly "$cache/grpcurl.log" micromamba create -y -p "$cache/grpcurl" --override-channels -c conda-forge \
+    grpcurl=1.9 || exit 1
+}
