@@ -22,6 +22,7 @@ public final class Endpoint {
   private final EndpointLoad load;
   private final TrackRecord trackRecord;
   private final Ejection ejection;
+  private final @Nullable Object link;
   // This Optional is allocated first so that it is adjacent to the endpoint in memory. Every
   // routing decision reads both objects.
   private final Optional<Endpoint> picked = Optional.of(this);
@@ -32,11 +33,21 @@ public final class Endpoint {
 
   /** Creates an endpoint with no calls in flight. */
   public Endpoint(EndpointId id, EndpointInfo info, NodeHealth health) {
-    this(id, info, health, null);
+    this(id, info, health, null, null);
+  }
+
+  /**
+   * Creates an endpoint that is not in the registry and therefore has its own link.
+   *
+   * @param link the transport to the endpoint, which the router does not interpret
+   */
+  public Endpoint(EndpointId id, EndpointInfo info, NodeHealth health, Object link) {
+    this(id, info, health, link, null);
   }
 
   private Endpoint(
-      EndpointId id, EndpointInfo info, NodeHealth health, @Nullable Endpoint previous) {
+      EndpointId id, EndpointInfo info, NodeHealth health, @Nullable Object link, @Nullable Endpoint previous) {
+    this.link = link;
     this.id = id;
     this.info = info;
     this.health = health;
@@ -52,7 +63,7 @@ public final class Endpoint {
    * ejection state.
    */
   public Endpoint with(EndpointInfo newInfo) {
-    return newInfo.equals(info) ? this : new Endpoint(id, newInfo, health, this);
+    return newInfo.equals(info) ? this : new Endpoint(id, newInfo, health, link, this);
   }
 
   public EndpointId id() {
@@ -65,6 +76,11 @@ public final class Endpoint {
 
   public NodeHealth health() {
     return health;
+  }
+
+  /** Returns the endpoint's own link, or null if the endpoint is on a node of this cluster. */
+  public @Nullable Object link() {
+    return link;
   }
 
   public EndpointLoad load() {

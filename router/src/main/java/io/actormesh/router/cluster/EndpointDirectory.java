@@ -1,5 +1,9 @@
 package io.actormesh.router.cluster;
 
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import static java.util.Objects.requireNonNull;
 import io.actormesh.membership.InstanceEntry;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
@@ -46,6 +50,11 @@ public final class EndpointDirectory {
   private final LongSupplier nanoTime;
   private final ConcurrentMap<String, ServiceRoute> routes = new ConcurrentHashMap<>();
   private final ConcurrentMap<NodeId, NodeHealth> health = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, ExternalRoute> externalRoutes = new ConcurrentHashMap<>();
+
+  /** The endpoints that are offered in addition to the registry's, by service name. */
+  private final Map<String, List<Endpoint>> additional = new HashMap<>();
+
   private volatile RegistrySnapshot latest;
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
@@ -80,6 +89,46 @@ public final class EndpointDirectory {
     return existing == null ? addRoute(service) : existing;
   }
 
+  /**
+   * Creates the route to an external service, whose endpoints do not come from the registry. It is
+   * independent of the route to a mesh service with the same name.
+   *
+   * @param settings returns the current settings of the service
+   */
+  public synchronized ExternalRoute addExternal(String service, Supplier<RouteSettings> settings) {
+    ServiceRoute route =
+        new ServiceRoute(service, balancers, outlierDetectorFactory.apply(service), settings.get());
+    ExternalRoute external = new ExternalRoute(route, settings, callerLocality, nanoTime);
+    externalRoutes.put(service, external);
+    return external;
+  }
+
+  /** Returns the names of the external services that have a route. */
+  public Set<String> externalServices() {
+    return Collections.unmodifiableSet(externalRoutes.keySet());
+  }
+
+  /** Returns whether a name refers to an external service and to no service in the registry. */
+  public boolean isExternal(String service) {
+    return externalRoutes.containsKey(service) && !latest.services().contains(service);
+  }
+
+  /** Returns the route that diagnostics show for a name; see {@link #isExternal}. */
+  public ServiceRoute displayedRoute(String service) {
+    return isExternal(service) ? requireNonNull(externalRoutes.get(service)).route() : route(service);
+  }
+
+  /**
+   * Replaces the endpoints that a mesh service has in addition to those in the registry. Each must
+   * have its own {@linkplain Endpoint#link link}. To preserve the load and ejection state of an
+   * endpoint, pass the same object again, or the result of {@link Endpoint#with}.
+   */
+  public synchronized void setAdditionalEndpoints(String service, List<Endpoint> endpoints) {
+    additional.put(service, List.copyOf(endpoints));
+    endpoints.forEach(endpoint -> endpoint.trackRecord().readySince(TrackRecord.WARM));
+    refresh(route(service), nanoTime.getAsLong());
+  }
+
   /** Returns the health of another node, derived from this node's connection to it. */
   public NodeHealth health(NodeId node) {
     return health.computeIfAbsent(node, key -> new NodeHealth());
@@ -87,7 +136,9 @@ public final class EndpointDirectory {
 
   /** Returns all routes that have been requested so far. */
   public Collection<ServiceRoute> routes() {
-    return Collections.unmodifiableCollection(routes.values());
+    return Stream.concat(
+            routes.values().stream(), externalRoutes.values().stream().map(ExternalRoute::route))
+        .toList();
   }
 
   /** Returns the health of every node that this directory tracks. */
@@ -107,6 +158,7 @@ public final class EndpointDirectory {
     }
     latest = snapshot;
     callerLocality = LocalityTracker.of(snapshot);
+    externalRoutes.values().forEach(external -> external.setCallerLocality(callerLocality));
     health.keySet().retainAll(snapshot.entries().keySet());
     long now = nanoTime.getAsLong();
     routes.values().forEach(route -> refresh(route, now));
@@ -130,6 +182,10 @@ public final class EndpointDirectory {
     ServiceRoute route = routes.get(service);
     if (route != null) {
       route.configure(settingsProvider.apply(service));
+    }
+    ExternalRoute external = externalRoutes.get(service);
+    if (external != null) {
+      external.reconfigure();
     }
   }
 
@@ -158,6 +214,7 @@ public final class EndpointDirectory {
       }
       endpoints.add(endpoint);
     }
+    endpoints.addAll(additional.getOrDefault(route.service(), List.of()));
     boolean singleton = latest.isSingleton(route.service());
     EndpointSet existing = route.endpoints();
     boolean unchanged =

@@ -52,6 +52,10 @@ final class LinkDirectory {
     if (endpoint.info().local()) {
       return local;
     }
+    Object ownLink = endpoint.link();
+    if (ownLink != null) {
+      return (Link) ownLink;
+    }
     NodeId node = new NodeId(endpoint.id().node(), endpoint.id().incarnation());
     OpenLink existing = openLinks.get(node);
     return existing == null ? open(node) : existing.link();
