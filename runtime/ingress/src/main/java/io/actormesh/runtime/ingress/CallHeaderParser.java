@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;
@@ -10,7 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the {@code Mesh-Deadline} and {@code Mesh-Priority} request headers. */
+/**
+ * Parses the {@code Mesh-Deadline}, {@code grpc-timeout} and {@code Mesh-Priority} request headers.
+ */
 final class CallHeaderParser {
 
   private static final Pattern DEADLINE =
@@ -49,6 +52,29 @@ final class CallHeaderParser {
               + "ms.");
     }
     return deadline;
+  }
+
+  /**
+   * Returns the shorter of a request's {@code Mesh-Deadline} and, for a gRPC request, its {@code
+   * grpc-timeout}, or null if it has neither. A gRPC timeout has no maximum, because it also covers
+   * a stream, and clients commonly set very long ones.
+   *
+   * @throws InvalidRequestException if a header's value is invalid
+   */
+  @Nullable Duration timeout(RequestExchange exchange) {
+    Duration deadline = deadline(exchange.head.deadline());
+    String header = exchange.head.grpcTimeout();
+    if (header == null || !exchange.isGrpc()) {
+      return deadline;
+    }
+    Duration timeout = GrpcHeaders.parseTimeout(header);
+    if (timeout == null) {
+      throw invalid(
+          "Invalid grpc-timeout '"
+              + truncate(header)
+              + "' (expected: at most eight digits and one of the units H, M, S, m, u and n).");
+    }
+    return deadline != null && deadline.compareTo(timeout) < 0 ? deadline : timeout;
   }
 
   /**

@@ -5,7 +5,6 @@ import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.throttle.Decision.Refused;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,8 @@ final class ClientByteLimit {
    * @throws InvalidRequestException if the client has exceeded the limit
    */
   static void check(
-      RequestExchange exchange, Route<?> route, @Nullable Priority priority, CallGateway gateway) {
-    CallerBytes bytes = gateway.callerBytes(route.contract().name(), exchange.flow());
+      RequestExchange exchange, String service, @Nullable Priority priority, CallGateway gateway) {
+    CallerBytes bytes = gateway.callerBytes(service, exchange.flow());
     exchange.callerBytes = bytes;
     if (bytes == null) {
       return;

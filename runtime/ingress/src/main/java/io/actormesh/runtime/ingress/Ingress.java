@@ -68,6 +68,7 @@ public final class Ingress {
   private final StreamShutdown streams;
   private final Optional<IngressTls> tls;
   private final Budgets budgets;
+  private final AttachedRoutes attached;
 
   private record Budgets(MemoryBudget bodies, BufferBudget buffers) {}
 
@@ -80,7 +81,9 @@ public final class Ingress {
       IngressAuthorization authorization,
       StreamShutdown streams,
       Optional<IngressTls> tls,
-      Budgets budgets) {
+      Budgets budgets,
+      AttachedRoutes attached) {
+    this.attached = attached;
     this.budgets = budgets;
     this.system = system;
     this.settings = settings;
@@ -113,11 +116,22 @@ public final class Ingress {
     return start(system, settings, services, List.of(), wiring);
   }
 
+  /** Starts an ingress whose only extensions are those on the class path. */
+  public static CompletionStage<Ingress> start(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      Collection<? extends ExposedService<?>> services,
+      List<Route> applicationRoutes,
+      IngressWiring wiring) {
+    return start(system, settings, services, applicationRoutes, List.of(), wiring);
+  }
+
   /**
    * Starts the ingress.
    *
    * @param applicationRoutes the application's Pekko HTTP routes, which receive the requests that
    *     match no route of a service
+   * @param extensions the sources of further routes, in addition to those on the class path
    * @return a stage that completes when the port is bound, or fails with an exception whose message
    *     contains the address
    * @throws RouteException if the routes of two services conflict
@@ -127,6 +141,7 @@ public final class Ingress {
       IngressSettings settings,
       Collection<? extends ExposedService<?>> services,
       List<Route> applicationRoutes,
+      List<? extends IngressExtension> extensions,
       IngressWiring wiring) {
     Limiter limiter =
         new ConcurrencyLimiter(
@@ -157,29 +172,26 @@ public final class Ingress {
     WebSocketHandler webSockets =
         new WebSocketHandler(
             settings, streams, messages, completion, streamResponses, wiring.ticker());
+    IngressContext context =
+        new IngressContext(
+            system, settings, wiring, services, limiter, completion, bodies, streams);
+    AttachedRoutes attached = new AttachedRoutes(context, extensions);
     ApplicationRequestHandler application =
         applicationRoutes.isEmpty()
             ? null
             : new ApplicationRequestHandler(
                 new ApplicationRoutes(
                     system, applicationRoutes, settings, streams, wiring.ticker()),
-                settings,
-                wiring,
-                limiter,
-                bodies,
-                completion);
+                context);
     IngressHandler ingress =
         new IngressHandler(
-            settings,
-            wiring,
+            context,
             routes,
-            limiter,
-            bodies,
             messages,
-            completion,
             authorization.authorizer(),
             new StreamRequestHandler(
                 routes, streams, bodies, messages, completion, streamResponses, webSockets),
+            attached,
             application);
     Optional<IngressTls> tls =
         settings
@@ -228,7 +240,16 @@ public final class Ingress {
               tls.ifPresent(loaded -> loaded.watch(system));
               StreamShutdown drain = new StreamShutdown(system, streams, wiring.ticker());
               return new Ingress(
-                  system, settings, bound, limiter, clients, authorization, drain, tls, budgets);
+                  system,
+                  settings,
+                  bound,
+                  limiter,
+                  clients,
+                  authorization,
+                  drain,
+                  tls,
+                  budgets,
+                  attached);
             });
   }
 
@@ -316,6 +337,7 @@ public final class Ingress {
    * @return a stage that completes when the configured quiet period has elapsed
    */
   public CompletionStage<Done> drain() {
+    attached.onDrain();
     server.startDrain();
     streams.abortAfter(settings.stream().drainTimeout());
     CompletableFuture<Done> quietPeriodElapsed = new CompletableFuture<>();

@@ -1,15 +1,8 @@
 package io.actormesh.runtime.ingress;
 
-import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.Session;
-import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.FailureDetail;
-import io.actormesh.runtime.failure.LimitReached;
-import io.actormesh.runtime.failure.Phase;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.http.RejectedRequest;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -18,7 +11,6 @@ import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import io.actormesh.runtime.ingress.stream.StreamRequestHandler;
-import io.actormesh.throttle.Limiter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,28 +53,29 @@ final class IngressHandler {
   private final StreamRequestHandler streams;
   private final ApiDocumentRoutes pages;
   private final @Nullable ApplicationRequestHandler application;
-  private final String caller;
+  private final AttachedRoutes attached;
+  private final IngressContext context;
 
   IngressHandler(
-      IngressSettings settings,
-      IngressWiring wiring,
+      IngressContext context,
       RouteTable routes,
-      Limiter limiter,
-      RequestBody bodies,
       RequestMessages messages,
-      RequestCompletion completion,
       @Nullable RequestAuthorizer authorizer,
       StreamRequestHandler streams,
+      AttachedRoutes attached,
       @Nullable ApplicationRequestHandler application) {
+    IngressSettings settings = context.settings();
+    this.context = context;
+    this.attached = attached;
     this.application = application;
-    this.wiring = wiring;
+    this.wiring = context.wiring();
     this.routes = routes;
     this.counters = new RouteCounters(routes, wiring.observer());
-    this.reserve = new PriorityReserve(limiter, wiring.gateway());
-    this.bodies = bodies;
+    this.reserve = context.reserve;
+    this.bodies = context.bodies;
     this.messages = messages;
-    this.headerParser = new CallHeaderParser(settings);
-    this.completion = completion;
+    this.headerParser = context.headerParser;
+    this.completion = context.completion;
     this.authorizer = authorizer;
     this.cors = new Cors(RouteCors.withRouteHeaders(settings.security().cors(), routes));
     this.addresses = new ClientAddresses(settings.security().trustedProxies());
@@ -91,7 +84,6 @@ final class IngressHandler {
     this.maxUri = settings.security().limits().uri();
     this.streams = streams;
     this.pages = new ApiDocumentRoutes(settings, routes, wiring.observer());
-    this.caller = MeshCaller.ingress(wiring.node());
   }
 
   CompletionStage<HttpResponse> handle(HttpRequest request) {
@@ -117,9 +109,20 @@ final class IngressHandler {
       checkParsed(rejected);
       checkHeaderLimits(head);
       checkUriLength(request);
+      String path = request.getUri().getPathString();
+      AttachedRoute attachedRoute = attached.match(exchange, path);
+      if (attachedRoute != null && !isOverridden(attachedRoute, exchange, path)) {
+        return call(exchange, attachedRoute);
+      }
+      if (exchange.isGrpc()) {
+        InvalidRequestException unknown = attached.unknownGrpcMethod(path);
+        return application == null
+            ? reject(exchange, unknown)
+            : call(exchange, application.route(unknown));
+      }
       if (request.method() == HttpMethods.OPTIONS) {
         return application != null && isApplicationOptions(request)
-            ? callApplication(exchange, application, null)
+            ? call(exchange, application.route(null))
             : discardBodyAndRespond(exchange, completion.options(exchange, routes));
       }
       StaticPage page = pages.find(request);
@@ -130,13 +133,13 @@ final class IngressHandler {
       // a request that is rejected.
       RouteMatch match;
       try {
-        match = route(exchange);
+        match = route(exchange, path);
       } catch (InvalidRequestException unmatched) {
         int status = unmatched.problem().status();
         if (application == null || (status != 404 && status != 405)) {
           throw unmatched;
         }
-        return callApplication(exchange, application, status == 405 ? unmatched : null);
+        return call(exchange, application.route(status == 405 ? unmatched : null));
       }
       CompletionStage<?> pending =
           authorizer == null ? null : authorizer.authorize(exchange, match.route());
@@ -159,17 +162,35 @@ final class IngressHandler {
     return path.length() > 1 && routes.allow(path).isEmpty();
   }
 
-  private CompletionStage<HttpResponse> callApplication(
-      RequestExchange exchange,
-      ApplicationRequestHandler handler,
-      @Nullable InvalidRequestException methodNotAllowed) {
-    handler.begin(exchange);
-    CompletionStage<?> pending = authorizer == null ? null : authorizer.authorizeByPath(exchange);
+  /** Returns whether the route is a fallback, and a generated route or a page has the path. */
+  private boolean isOverridden(AttachedRoute route, RequestExchange exchange, String path) {
+    return route.isFallback()
+        && !exchange.isGrpc()
+        && (routes.hasPath(path) || pages.find(exchange.request) != null);
+  }
+
+  private CompletionStage<HttpResponse> call(RequestExchange exchange, AttachedRoute route) {
+    attached.begin(exchange, route);
+    CompletionStage<?> pending = authorizer == null ? null : authorizer.authorize(exchange, route);
     return pending == null
-        ? handler.handle(exchange, methodNotAllowed)
+        ? callAuthorized(exchange, route)
         : pending
-            .thenCompose(ignored -> handler.handle(exchange, methodNotAllowed))
+            .thenComposeAsync(ignored -> callAuthorized(exchange, route), exchange.client().loop())
             .exceptionallyCompose(failure -> reject(exchange, failure));
+  }
+
+  private CompletionStage<HttpResponse> callAuthorized(
+      RequestExchange exchange, AttachedRoute route) {
+    if (exchange.request.getHeader(EXPLAIN_HEADER).isPresent()) {
+      // A client that sends this header relies on the request having no effects.
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+              FailureCode.BAD_REQUEST,
+              EXPLAIN_HEADER
+                  + " is supported only by the HTTP routes of exposed services. Remove the header"
+                  + " to send the request."));
+    }
+    return route.handle(new AttachedRequest(context, exchange, route));
   }
 
   private void checkParsed(@Nullable RejectedRequest rejected) {
@@ -223,9 +244,8 @@ final class IngressHandler {
     }
   }
 
-  private RouteMatch route(RequestExchange exchange) {
+  private RouteMatch route(RequestExchange exchange, String path) {
     HttpRequest request = exchange.request;
-    String path = request.getUri().getPathString();
     RouteMatch match =
         exchange.head.webSocket() && request.method() == HttpMethods.GET
             ? routes.findForWebSocket(path)
@@ -247,7 +267,8 @@ final class IngressHandler {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
-    ClientByteLimit.check(exchange, route, requested.priority(), wiring.gateway());
+    ClientByteLimit.check(
+        exchange, route.contract().name(), requested.priority(), wiring.gateway());
     checkPriorityReserve(exchange, route, requested);
     if (route.isStreaming()) {
       return streams.handle(
@@ -273,7 +294,7 @@ final class IngressHandler {
   private void checkPriorityReserve(
       RequestExchange exchange, Route<?> route, RequestedOptions requested) {
     if (reserve.isInUse()) {
-      reserve.rejectIfSheddable(route, options(exchange, route, requested, null, null));
+      reserve.rejectIfSheddable(route, options(exchange, requested, null));
     }
   }
 
@@ -304,14 +325,11 @@ final class IngressHandler {
           HttpSession.of(
               exchange.request, wiring.sessions().apply(route.contract().name()), wiring.random());
     }
-    Session session = exchange.session == null ? null : exchange.session.session();
-    CallOptions options =
-        options(
-            exchange,
-            route,
-            requested,
-            remainingTime(exchange, route, requested.deadline()),
-            session);
+    Duration deadline =
+        requested.deadline() == null
+            ? null
+            : exchange.remainingTime(requested.deadline(), wiring.ticker().nowNanos());
+    CallOptions options = options(exchange, requested, deadline);
     Optional<HttpHeader> explainHeader = exchange.request.getHeader(EXPLAIN_HEADER);
     return explainHeader.isPresent()
         ? explain(exchange, route, message, options, explainHeader.get().value())
@@ -319,25 +337,9 @@ final class IngressHandler {
   }
 
   private CallOptions options(
-      RequestExchange exchange,
-      Route<?> route,
-      RequestedOptions requested,
-      @Nullable Duration deadline,
-      @Nullable Session session) {
-    return new CallOptions(
-        deadline,
-        requested.priority(),
-        caller,
-        exchange.trace,
-        exchange.identity,
-        exchange.flow(),
-        route.label(),
-        BaggageHeaders.extract(exchange.head.baggageHeaders(), wiring.baggage().get()),
-        session,
-        true,
-        exchange.record == null ? null : exchange.record.report,
-        exchange.messageBytes,
-        exchange.entityKey);
+      RequestExchange exchange, RequestedOptions requested, @Nullable Duration deadline) {
+    return exchange.callOptions(
+        deadline, requested.priority(), context.caller, wiring.baggage().get());
   }
 
   /**
@@ -370,34 +372,6 @@ final class IngressHandler {
             });
   }
 
-  /**
-   * Returns the remaining time until the client's deadline, or null if the client set no deadline.
-   * The time spent uploading the body counts toward the deadline.
-   */
-  private @Nullable Duration remainingTime(
-      RequestExchange exchange, Route<?> route, @Nullable Duration deadline) {
-    if (deadline == null) {
-      return null;
-    }
-    Duration timeLeft = deadline.minusNanos(wiring.ticker().nowNanos() - exchange.startedNanos);
-    if (timeLeft.isNegative() || timeLeft.isZero()) {
-      throw new DeadlineExceeded(
-          new FailureDetail(
-                  FailureCode.DEADLINE,
-                  route.contract().name(),
-                  route.operation().name(),
-                  "The deadline of "
-                      + deadline.toMillis()
-                      + " ms expired before the request body was read.",
-                  List.of(),
-                  Started.NO,
-                  null)
-              .by(new LimitReached("deadline", deadline.toMillis(), false)),
-          Phase.UNSENT);
-    }
-    return timeLeft;
-  }
-
   private CompletionStage<HttpResponse> reject(RequestExchange exchange, Throwable failure) {
     HttpResponse response = completion.finish(exchange, null, failure);
     return exchange.bodyConsumed
@@ -407,11 +381,11 @@ final class IngressHandler {
 
   /**
    * Returns a stage that completes with the response after any unread request body has been
-   * discarded.
+   * discarded. A gRPC client gets the response immediately, because it may never end its request.
    */
   private CompletionStage<HttpResponse> discardBodyAndRespond(
       RequestExchange exchange, HttpResponse response) {
-    return RequestBody.isBuffered(exchange.request)
+    return RequestBody.isBuffered(exchange.request) || exchange.isGrpc()
         ? CompletableFuture.completedFuture(response)
         : bodies.discard(exchange.request, exchange.head).thenApply(end -> response);
   }

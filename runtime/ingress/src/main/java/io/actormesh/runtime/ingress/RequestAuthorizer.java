@@ -7,7 +7,6 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RequestCredentials;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -53,29 +52,36 @@ final class RequestAuthorizer {
    * @throws InvalidRequestException if the request is rejected immediately
    */
   @Nullable CompletionStage<?> authorize(RequestExchange exchange, Route<?> route) {
-    return authorize(exchange, route, authenticate(exchange, route));
+    return authorize(exchange, route, access.get(route), authenticate(exchange, route));
   }
 
   /**
-   * Authenticates and authorizes a request to the application's Pekko HTTP routes, like {@link
+   * Authenticates and authorizes a request to an attached route, like {@link
    * #authorize(RequestExchange, Route)}. Only credentials in headers are accepted.
    */
-  @Nullable CompletionStage<?> authorizeByPath(RequestExchange exchange) {
-    return authorize(exchange, null, authenticator.check(extractCredentials(exchange.request)));
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange, AttachedRoute route) {
+    RouteAccess applicable = route.access(rules, exchange.request);
+    return applicable == null
+        ? null
+        : authorize(
+            exchange, null, applicable, authenticator.check(extractCredentials(exchange.request)));
   }
 
   private @Nullable CompletionStage<?> authorize(
-      RequestExchange exchange, @Nullable Route<?> route, AuthenticationResult result) {
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      @Nullable RouteAccess applicable,
+      AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
           .result()
           .thenApply(
               resolved -> {
-                handleResult(exchange, route, resolved);
+                handleResult(exchange, route, applicable, resolved);
                 return resolved;
               });
     }
-    handleResult(exchange, route, result);
+    handleResult(exchange, route, applicable, result);
     return null;
   }
 
@@ -90,9 +96,12 @@ final class RequestAuthorizer {
   }
 
   private void handleResult(
-      RequestExchange exchange, @Nullable Route<?> route, AuthenticationResult result) {
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      @Nullable RouteAccess applicable,
+      AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Identified known) {
-      checkAccess(exchange, route, known.caller());
+      checkAccess(exchange, route, applicable, known.caller());
     } else if (result instanceof AuthenticationResult.Rejected rejected) {
       throw reject(exchange, rejected.reason());
     } else {
@@ -101,13 +110,14 @@ final class RequestAuthorizer {
   }
 
   private void checkAccess(
-      RequestExchange exchange, @Nullable Route<?> route, AuthenticatedCaller caller) {
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      @Nullable RouteAccess applicable,
+      AuthenticatedCaller caller) {
     if (caller.authenticated()) {
       exchange.identity = caller.identity();
       exchange.caller = caller;
     }
-    RouteAccess applicable =
-        route == null ? rules.of(GuardedRequest.of(exchange.request)) : access.get(route);
     if (applicable == null || !applicable.allows(caller)) {
       boolean couldAuthenticate = !authenticator.challenges().isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;

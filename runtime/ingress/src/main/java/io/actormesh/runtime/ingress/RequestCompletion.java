@@ -5,6 +5,7 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
@@ -142,9 +143,13 @@ public final class RequestCompletion {
     if (exchange.admitted) {
       limiter.release(Work.ONE, outcome, exchange.startedNanos, now);
     }
-    recordMetrics(exchange, response.status().intValue(), now - exchange.startedNanos);
+    int status = response.status().intValue();
+    if (exchange.isGrpc()) {
+      status = GrpcOutcome.apply(exchange, response);
+    }
+    recordMetrics(exchange, status, now - exchange.startedNanos);
     if (exchange.record != null) {
-      exchange.record.onResponse(response, now - exchange.startedNanos);
+      exchange.record.onResponse(response, status, now - exchange.startedNanos);
     }
     exchange.onResponse();
     return addCommonHeaders(exchange, exchange.substitute == null ? response : exchange.substitute);
@@ -209,14 +214,26 @@ public final class RequestCompletion {
         problem = problem.status(exchange.route.response().errorStatus());
       }
       problem = retrySafety.apply(problem.target(exchange.route), exchange.route);
+    } else if (exchange.attached != null && !exchange.service().isEmpty()) {
+      if (problem.service().isEmpty()) {
+        problem = problem.target(exchange.service(), exchange.operation());
+      }
+      if (!exchange.isGrpc()) {
+        problem = retrySafety.apply(problem, exchange.attached, exchange.request);
+      }
     }
     if (exchange.record != null) {
       exchange.record.onFailure(problem);
     }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
-    return retryable && problem.retryAfter() == null
-        ? problem.retryAfter(DEFAULT_RETRY_AFTER)
-        : problem;
+    if (retryable && problem.retryAfter() == null) {
+      problem = problem.retryAfter(DEFAULT_RETRY_AFTER);
+    }
+    if (exchange.isGrpc()) {
+      exchange.grpcProblem = problem;
+      exchange.grpcStatus = GrpcStatus.of(problem.code());
+    }
+    return problem;
   }
 
   private ProblemDetails toProblem(RequestExchange exchange, @Nullable Throwable failure) {
@@ -278,7 +295,7 @@ public final class RequestCompletion {
       headers.add(RawHeader.create(RequestHead.TRACE_STATE, exchange.trace.state()));
     }
     HttpResponse withHeaders = response.withHeaders(headers);
-    return compression ? compress(exchange, withHeaders) : withHeaders;
+    return compression && !exchange.isGrpc() ? compress(exchange, withHeaders) : withHeaders;
   }
 
   private static HttpResponse compress(RequestExchange exchange, HttpResponse plain) {
@@ -290,9 +307,8 @@ public final class RequestCompletion {
   }
 
   private void addRateLimitHeaders(RequestExchange exchange, List<HttpHeader> headers) {
-    Route<?> route = exchange.route;
-    if (route != null) {
-      String service = route.contract().name();
+    String service = exchange.service();
+    if (!service.isEmpty()) {
       RemainingQuota quota = gateway.remainingQuota(service, exchange.flow());
       if (quota != null) {
         RateLimitFields.add(headers, service, quota);

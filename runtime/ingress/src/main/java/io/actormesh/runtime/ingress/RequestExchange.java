@@ -1,15 +1,30 @@
 package io.actormesh.runtime.ingress;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.limit.CallerBytes;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.failure.Phase;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.http.RequestLine;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -58,8 +73,14 @@ public final class RequestExchange {
   /** The request's message if a response header is computed from it; otherwise null. */
   @Nullable Object message;
 
-  /** Whether the request is passed to the application's Pekko HTTP routes. */
-  boolean applicationRoute;
+  /** The matched route if it is not a generated route; otherwise null. */
+  @Nullable AttachedRoute attached;
+
+  /** The problem that is reported to a gRPC client, or null if the request has not failed. */
+  volatile @Nullable ProblemDetails grpcProblem;
+
+  /** The status of a gRPC call, or null if it is not known yet. */
+  volatile @Nullable GrpcStatus grpcStatus;
 
   /** The entity key from the request's path, or null if the route has no key parameter. */
   @Nullable String entityKey;
@@ -106,6 +127,7 @@ public final class RequestExchange {
   private boolean bodyOutlivesResponse;
 
   private final ClientAddresses addresses;
+  private final @Nullable RequestClient client;
 
   /** The headers to add to the response regardless of its status, or null if there are none. */
   private @Nullable List<HttpHeader> responseHeaders;
@@ -117,6 +139,96 @@ public final class RequestExchange {
     this.trace = head.trace();
     this.startedNanos = startedNanos;
     this.addresses = addresses;
+    this.client = request.getAttribute(RequestClient.KEY).orElse(null);
+  }
+
+  /** Returns whether this is a gRPC request, whose failures are reported as gRPC statuses. */
+  public boolean isGrpc() {
+    return client != null && client.isGrpc();
+  }
+
+  /** Returns the client of the request. */
+  public RequestClient client() {
+    return requireNonNull(client);
+  }
+
+  /** Returns the label of the matched route, or null if no route has been matched. */
+  @Nullable String routeLabel() {
+    if (route != null) {
+      return route.label();
+    }
+    return attached == null ? null : attached.label();
+  }
+
+  /** Returns the name of the called service, or an empty string. */
+  String service() {
+    if (route != null) {
+      return route.contract().name();
+    }
+    return attached == null ? "" : attached.service();
+  }
+
+  /** Returns the name of the called operation, or an empty string. */
+  String operation() {
+    if (route != null) {
+      return route.operation().name();
+    }
+    return attached == null ? "" : attached.operation();
+  }
+
+  /**
+   * Returns the options for the request's call.
+   *
+   * @param baggageNames the lowercase names of the headers to propagate
+   */
+  CallOptions callOptions(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      String callerName,
+      Set<String> baggageNames) {
+    return new CallOptions(
+        deadline,
+        priority,
+        callerName,
+        trace,
+        identity,
+        flow(),
+        routeLabel(),
+        BaggageHeaders.extract(head.baggageHeaders(), baggageNames),
+        session == null ? null : session.session(),
+        true,
+        record == null ? null : record.report,
+        messageBytes,
+        entityKey);
+  }
+
+  /**
+   * Returns the remaining time until the client's deadline, or null if the client set no deadline.
+   * The time spent uploading the body counts toward the deadline.
+   *
+   * @throws DeadlineExceeded if the deadline has expired
+   */
+  @Nullable Duration remainingTime(@Nullable Duration deadline, long nowNanos) {
+    if (deadline == null) {
+      return null;
+    }
+    Duration timeLeft = deadline.minusNanos(nowNanos - startedNanos);
+    if (timeLeft.isNegative() || timeLeft.isZero()) {
+      throw new DeadlineExceeded(
+          new FailureDetail(
+                  FailureCode.DEADLINE,
+                  service(),
+                  operation(),
+                  "The deadline of "
+                      + deadline.toMillis()
+                      + " ms expired before the request body was read.",
+                  List.of(),
+                  Started.NO,
+                  null)
+              .by(new LimitReached("deadline", deadline.toMillis(), false)),
+          Phase.UNSENT);
+    }
+    return timeLeft;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.grpc.GrpcHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param trace the context of a new span in the client's trace, or in a new trace
  * @param parent the trace context that the client sent, or null if there is none
  * @param deadline the unvalidated {@code Mesh-Deadline} header
+ * @param grpcTimeout the unvalidated {@code grpc-timeout} header
  * @param priority the unvalidated {@code Mesh-Priority} header
  * @param encoding the {@code Content-Encoding} header
  * @param expectsContinue whether the client waits for {@code 100 Continue} before sending the body
@@ -34,6 +36,7 @@ public record RequestHead(
     TraceContext trace,
     @Nullable TraceContext parent,
     @Nullable String deadline,
+    @Nullable String grpcTimeout,
     @Nullable String priority,
     @Nullable String encoding,
     boolean expectsContinue,
@@ -79,6 +82,7 @@ public record RequestHead(
     private @Nullable String traceParent;
     private String traceState = "";
     private @Nullable String deadline;
+    private @Nullable String grpcTimeout;
     private @Nullable String priority;
     private @Nullable String encoding;
     private boolean expectsContinue;
@@ -104,6 +108,7 @@ public record RequestHead(
         case TRACE_STATE ->
             traceState = traceState.isEmpty() ? header.value() : traceState + "," + header.value();
         case "mesh-deadline" -> deadline = header.value();
+        case GrpcHeaders.TIMEOUT -> grpcTimeout = header.value();
         case "mesh-priority" -> priority = header.value();
         case "content-encoding" -> encoding = header.value();
         case "upgrade" -> webSocket = header.value().equalsIgnoreCase("websocket");
@@ -128,6 +133,7 @@ public record RequestHead(
           parent == null ? TraceContext.root(random) : parent.child(random),
           parent,
           deadline,
+          grpcTimeout,
           priority,
           encoding,
           expectsContinue,

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.client.CallReport;
+import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.log.AccessLog;
 import io.actormesh.runtime.ingress.log.AccessLogRecord;
@@ -76,12 +78,20 @@ final class RequestRecord {
     problem = failure;
   }
 
-  /** Records the response. A streaming response may still be open at this point. */
-  synchronized void onResponse(HttpResponse response, long nanos) {
-    status = response.status().intValue();
+  /**
+   * Records the response. A streaming response may still be open at this point.
+   *
+   * @param recordedStatus the HTTP status or, for a gRPC call, the equivalent of its status
+   */
+  synchronized void onResponse(HttpResponse response, int recordedStatus, long nanos) {
+    status = recordedStatus;
     // The bytes of a streaming response are counted as they are sent, and sending may already have
     // started, so leave its byte count unchanged.
-    if (response.entity().isStrict() || (openStreams == 0 && streamEnd == null)) {
+    PublishedBody published = response.getAttribute(PublishedBody.KEY).orElse(null);
+    boolean streamed = openStreams > 0 || streamEnd != null;
+    if (published != null) {
+      bytesOut = streamed ? bytesOut : published.length().orElse(-1);
+    } else if (response.entity().isStrict() || !streamed) {
       response.entity().getContentLengthOption().ifPresent(length -> bytesOut = length);
     }
     responseNanos = nanos;
@@ -113,6 +123,12 @@ final class RequestRecord {
       return;
     }
     done = true;
+    GrpcStatus grpc = exchange.grpcStatus;
+    if (grpc != null && status < 400) {
+      // The status of a streamed gRPC response is known only now.
+      ProblemDetails failure = problem;
+      status = failure == null ? grpc.httpStatus() : failure.status();
+    }
     AccessLog log = records.log();
     if (log != null && log.shouldLog(hasFailed(), nanos)) {
       log.add(toLogRecord(Math.max(nanos, responseNanos)));
@@ -136,7 +152,7 @@ final class RequestRecord {
         exchange.trace.traceId(),
         requestFields(),
         status,
-        failure == null ? "OK" : failure.code().code(),
+        failure == null ? codeWithoutProblem() : failure.code().code(),
         report.failed().stream().map(attempt -> attempt.code().code()).toList(),
         failure == null ? null : failure.detail(),
         failure == null ? null : failure.started().name().toLowerCase(Locale.ROOT),
@@ -161,24 +177,22 @@ final class RequestRecord {
         line.method(),
         line.path(),
         line.query(),
-        routeLabel());
+        exchange.routeLabel());
   }
 
-  private @Nullable String routeLabel() {
-    if (exchange.route != null) {
-      return exchange.route.label();
-    }
-    return exchange.applicationRoute ? IngressObserver.APPLICATION : null;
+  private String codeWithoutProblem() {
+    GrpcStatus grpc = exchange.grpcStatus;
+    return grpc == null ? "OK" : grpc.name();
   }
 
   private AccessLogRecord.Called callFields() {
-    Route<?> route = exchange.route;
+    String service = exchange.service();
     return new AccessLogRecord.Called(
-        route == null ? null : route.contract().name(),
-        route == null ? null : route.operation().name(),
+        service.isEmpty() ? null : service,
+        exchange.operation().isEmpty() ? null : exchange.operation(),
         report.priority() == null ? null : report.priority().name().toLowerCase(Locale.ROOT),
         report.endpoint(),
-        route == null ? -1 : report.attempts());
+        service.isEmpty() ? -1 : report.attempts());
   }
 
   private long bytesIn() {
@@ -192,6 +206,8 @@ final class RequestRecord {
     if (route != null) {
       activeSpan.updateName(route.label());
       activeSpan.set(SpanAttributes.ROUTE, route.template().text());
+    } else if (exchange.attached != null && !exchange.service().isEmpty()) {
+      activeSpan.updateName(exchange.attached.label());
     }
     activeSpan.set(SpanAttributes.STATUS, status);
     activeSpan.set(SpanAttributes.CALLER, LoggedRequestFields.caller(exchange));

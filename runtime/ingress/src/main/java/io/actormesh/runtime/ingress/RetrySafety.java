@@ -6,6 +6,7 @@ import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteMethod;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** Prevents generic HTTP clients from retrying a request that may already have taken effect. */
 final class RetrySafety {
@@ -32,16 +33,30 @@ final class RetrySafety {
     return retried ? problem.withUnknownOutcome() : problem;
   }
 
+  /** Applies {@link #apply(ProblemDetails, Route)} to a request of an attached route. */
+  ProblemDetails apply(ProblemDetails problem, AttachedRoute route, HttpRequest request) {
+    if (problem.started() == Started.NO || route.isIdempotent(request)) {
+      return problem;
+    }
+    boolean retried =
+        RetryStatuses.invitesRetry(problem.status())
+            || (RetryStatuses.isRetried(problem.status()) && isInScope(route.service()));
+    return retried ? problem.withUnknownOutcome() : problem;
+  }
+
   /**
    * Returns whether the configured {@link UnknownOutcomeScope} includes the route. GET routes are
    * never included, because clients and proxies may retry a GET request regardless of its status.
    */
   private boolean isInScope(Route<?> route) {
-    return route.method() != RouteMethod.GET
-        && switch (scope) {
-          case ALL -> true;
-          case STATEFUL -> gateway.isStateful(route.contract().name());
-          case NONE -> false;
-        };
+    return route.method() != RouteMethod.GET && isInScope(route.contract().name());
+  }
+
+  private boolean isInScope(String service) {
+    return switch (scope) {
+      case ALL -> true;
+      case STATEFUL -> gateway.isStateful(service);
+      case NONE -> false;
+    };
   }
 }

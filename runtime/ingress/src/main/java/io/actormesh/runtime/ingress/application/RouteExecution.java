@@ -184,7 +184,8 @@ final class RouteExecution {
    *     response only after they have sent the entire request
    */
   private void send(HttpResponse finished, boolean afterBody) {
-    if (upload != null && afterBody) {
+    // A gRPC client reads the response while it sends, and may never end its request.
+    if (upload != null && afterBody && !request.exchange.isGrpc()) {
       var unused = upload.finish().whenComplete((end, failure) -> sendNow(finished));
     } else {
       sendNow(finished);

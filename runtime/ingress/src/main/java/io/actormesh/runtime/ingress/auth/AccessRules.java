@@ -86,6 +86,21 @@ public final class AccessRules {
     return matching(rule -> rule.appliesTo(request));
   }
 
+  /**
+   * Returns the access rules that match either the path of a request or the operation that it
+   * calls.
+   *
+   * @param service the called service, or an empty string if the request calls none
+   */
+  public RouteAccess of(GuardedRequest request, String service, String operation) {
+    return matching(
+        rule ->
+            rule.appliesTo(request)
+                || (!service.isEmpty()
+                    && rule.routes().stream()
+                        .anyMatch(pattern -> pattern.matchesOperation(service, operation))));
+  }
+
   private RouteAccess matching(Predicate<Rule> applies) {
     List<RouteAccess.Step> steps =
         rules.stream()

@@ -42,6 +42,11 @@ record RoutePattern(String text, Pattern method, Pattern target, PathGlob path, 
     return methodMatches && path.matches(requestPath);
   }
 
+  /** Returns whether this pattern has the form {@code service/operation} and matches the names. */
+  boolean matchesOperation(String service, String operation) {
+    return !byPath && target.matcher(service + "/" + operation).matches();
+  }
+
   /** Returns whether this pattern can match a request to the application's Pekko HTTP routes. */
   boolean mayMatchRequests() {
     if (!byPath) {

@@ -3,8 +3,11 @@ package io.actormesh.runtime.ingress.connection;
 import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 
 /**
  * The client of one request. If the client disconnects or cancels the request, this class abandons
@@ -25,8 +28,48 @@ public final class RequestClient {
 
   private volatile boolean timeoutDisabled;
 
-  public RequestClient(BufferAccount buffers) {
+  private final ScheduledExecutorService loop;
+  private boolean grpc;
+  private @Nullable Publisher<ByteString> body;
+
+  public RequestClient(BufferAccount buffers, ScheduledExecutorService loop) {
     this.buffers = buffers;
+    this.loop = loop;
+  }
+
+  /** Returns the event loop of the client's connection. */
+  public ScheduledExecutorService loop() {
+    return loop;
+  }
+
+  /** Returns whether the request uses HTTP/2 and has a gRPC content type. */
+  public boolean isGrpc() {
+    return grpc;
+  }
+
+  public void setGrpc(boolean isGrpc) {
+    grpc = isGrpc;
+  }
+
+  /**
+   * Returns the publisher behind a streamed request entity, or null if the entity is strict.
+   * Subscribing to it instead of running the entity avoids materializing a stream. It accepts one
+   * subscriber, and signals on the event loop.
+   */
+  public @Nullable Publisher<ByteString> body() {
+    return body;
+  }
+
+  public void setBody(@Nullable Publisher<ByteString> publisher) {
+    body = publisher;
+  }
+
+  /**
+   * Registers an action that runs when the client disconnects or resets the stream, or immediately
+   * if it already has. With HTTP/2, the action also runs after a complete response.
+   */
+  public void whenClosed(Runnable action) {
+    awaitReader(action::run);
   }
 
   /** Returns the account that tracks the buffer memory of the client's connection. */

@@ -74,6 +74,11 @@ final class BodyReader {
     }
   }
 
+  /** Returns the publisher of a streamed entity, or null if the entity is strict. */
+  @Nullable BodyPublisher<ByteString> publisher() {
+    return stream;
+  }
+
   boolean isEnded() {
     return ended;
   }

@@ -255,6 +255,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
           bodyReader.entity(
               reader.contentType(contentType, bodyReader.isAbsent()),
               HttpUtil.getContentLength(request, -1L));
+      response.requestClient().setBody(bodyReader.publisher());
       response.handle(reader.read(request, entity, response.requestClient()));
     } catch (RejectedRequestException e) {
       reject(request, e.problem());

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -12,8 +13,10 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -109,11 +112,13 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     }
     String contentType = toStringOrNull(request.get("content-type"));
     writer.requestClient().setContentType(contentType);
+    writer.requestClient().setGrpc(GrpcHeaders.isGrpc(contentType));
     try {
       var entity =
           body.entity(
               reader.contentType(contentType, body.isAbsent()),
               request.getLong("content-length", -1L));
+      writer.requestClient().setBody(body.publisher());
       writer.handle(reader.read(request, entity, writer.requestClient()));
     } catch (RejectedRequestException rejected) {
       String line = request.method() + " " + request.path() + " HTTP/2.0";
@@ -185,11 +190,21 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
 
   @Override
   public ChannelFuture writeFull(HttpResponse response, byte[] bytes) {
-    Http2Headers headers =
-        ResponseHead.http2(response, connection.context().dates(), OptionalLong.of(bytes.length));
+    ResponseTrailers trailers = response.getAttribute(ResponseTrailers.KEY).orElse(null);
+    // A gRPC client would report the length as metadata.
+    OptionalLong length =
+        writer.requestClient().isGrpc() ? OptionalLong.empty() : OptionalLong.of(bytes.length);
+    Http2Headers headers = ResponseHead.http2(response, connection.context().dates(), length);
+    List<HttpHeader> fields = trailers == null || headOnly ? List.of() : trailers.get();
     boolean bodiless = headOnly || bytes.length == 0;
     ChannelPromise written = promise();
-    if (bodiless) {
+    if (!fields.isEmpty()) {
+      writeHeaders(headers, false, promise());
+      if (!bodiless) {
+        writeData(Unpooled.wrappedBuffer(bytes), false, promise());
+      }
+      writeHeaders(ResponseHead.trailers(fields), true, written);
+    } else if (bodiless) {
       writeHeaders(headers, true, written);
     } else {
       writeHeaders(headers, false, promise());
@@ -220,6 +235,18 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   public void finish() {
     ChannelPromise written = promise();
     writeData(Unpooled.EMPTY_BUFFER, true, written);
+    stopReading(written);
+  }
+
+  @Override
+  public void finish(ResponseTrailers trailers) {
+    List<HttpHeader> fields = trailers.get();
+    if (fields.isEmpty()) {
+      finish();
+      return;
+    }
+    ChannelPromise written = promise();
+    writeHeaders(ResponseHead.trailers(fields), true, written);
     stopReading(written);
   }
 

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
+import java.util.List;
 import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -62,6 +63,14 @@ final class ResponseHead {
       length.ifPresent(bytes -> headers.set(HttpHeaderNames.CONTENT_LENGTH, Long.toString(bytes)));
     }
     return headers;
+  }
+
+  static Http2Headers trailers(List<HttpHeader> fields) {
+    Http2Headers trailers = new DefaultHttp2Headers(false, fields.size());
+    for (HttpHeader field : fields) {
+      trailers.add(field.lowercaseName(), requireSingleLine(field.value()));
+    }
+    return trailers;
   }
 
   /**

@@ -36,6 +36,11 @@ interface ResponseOutput {
   /** Completes a streamed body. */
   void finish();
 
+  /** Completes a streamed body with trailers, which only HTTP/2 sends. */
+  default void finish(ResponseTrailers trailers) {
+    finish();
+  }
+
   /** Aborts the response, so that the client detects that it is incomplete. */
   void abort();
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.http;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.ClientConnection;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.netty.buffer.Unpooled;
@@ -40,6 +41,7 @@ final class ResponseWriter {
   private final ResponseOutput output;
   private @Nullable Future<?> timeout;
   private @Nullable BodySubscriber<ByteString> stream;
+  private @Nullable ResponseTrailers trailers;
   private boolean started;
 
   /**
@@ -51,7 +53,7 @@ final class ResponseWriter {
   ResponseWriter(HttpConnection connection, ResponseOutput output) {
     this.server = connection.context();
     this.client = connection.client();
-    this.requestClient = new RequestClient(client.buffers());
+    this.requestClient = new RequestClient(client.buffers(), output.loop());
     this.output = output;
   }
 
@@ -140,11 +142,13 @@ final class ResponseWriter {
       return;
     }
     String detail = "The request timed out after " + server.timeout().toMillis() + " ms.";
-    write(
-        Responses.problem(
-            ProblemDetails.of(FailureCode.INTERNAL, detail).withUnknownOutcome(), NO_REQUEST_ID),
-        null,
-        0);
+    write(problem(ProblemDetails.of(FailureCode.INTERNAL, detail).withUnknownOutcome()), null, 0);
+  }
+
+  private HttpResponse problem(ProblemDetails problem) {
+    return requestClient.isGrpc()
+        ? GrpcResponses.trailersOnly(GrpcResponses.trailers(problem, false))
+        : Responses.problem(problem, NO_REQUEST_ID);
   }
 
   private void write(@Nullable HttpResponse response, @Nullable Throwable failure, long bytes) {
@@ -163,11 +167,12 @@ final class ResponseWriter {
     }
     HttpResponse effective = response == null ? internalError(failure) : response;
     WebSocketStreams sockets = effective.getAttribute(WebSocketStreams.KEY).orElse(null);
+    PublishedBody published = effective.getAttribute(PublishedBody.KEY).orElse(null);
     if (sockets != null) {
       // The request is never marked as ended, so the idle timeout does not apply. A WebSocket has
       // separate keep-alive rules.
       output.acceptWebSocket(effective, sockets);
-    } else if (effective.entity() instanceof HttpEntity.Strict strict) {
+    } else if (published == null && effective.entity() instanceof HttpEntity.Strict strict) {
       byte[] body = strict.getData().toArrayUnsafe();
       markRequestEnded(body.length);
       ChannelFuture written = output.writeFull(effective, body);
@@ -176,24 +181,19 @@ final class ResponseWriter {
       }
     } else {
       retained = bytes;
-      writeStreamed(effective);
+      writeStreamed(effective, published);
     }
   }
 
-  private static HttpResponse internalError(@Nullable Throwable failure) {
+  private HttpResponse internalError(@Nullable Throwable failure) {
     LOG.error("The HTTP request handler failed", failure);
-    return Responses.problem(
-        ProblemDetails.of(FailureCode.INTERNAL, "Internal error in the ingress."), NO_REQUEST_ID);
+    return problem(ProblemDetails.of(FailureCode.INTERNAL, "Internal error in the ingress."));
   }
 
-  private void writeStreamed(HttpResponse response) {
-    output.startStreaming(response, response.entity().getContentLengthOption());
-    if (output.isHead()) {
-      releaseRetained();
-      markRequestEnded(0);
-      output.finish();
-      return;
-    }
+  private void writeStreamed(HttpResponse response, @Nullable PublishedBody published) {
+    output.startStreaming(
+        response,
+        published == null ? response.entity().getContentLengthOption() : published.length());
     BodySubscriber<ByteString> subscriber =
         new BodySubscriber<>(
             1,
@@ -201,7 +201,22 @@ final class ResponseWriter {
             ByteString::size,
             bytes -> output.writeChunk(Unpooled.wrappedBuffer(bytes.toArrayUnsafe())),
             this::onStreamTerminated);
+    if (output.isHead()) {
+      releaseRetained();
+      markRequestEnded(0);
+      output.finish();
+      if (published != null) {
+        subscriber.cancel();
+        published.chunks().subscribe(subscriber);
+      }
+      return;
+    }
     stream = subscriber;
+    trailers = response.getAttribute(ResponseTrailers.KEY).orElse(null);
+    if (published != null) {
+      published.chunks().subscribe(subscriber);
+      return;
+    }
     response
         .entity()
         .getDataBytes()
@@ -220,7 +235,11 @@ final class ResponseWriter {
     releaseRetained();
     markRequestEnded(0);
     if (failure == null) {
-      output.finish();
+      if (trailers == null) {
+        output.finish();
+      } else {
+        output.finish(trailers);
+      }
       return;
     }
     if (!(failure instanceof TruncatedResponseException) && output.isOpen()) {

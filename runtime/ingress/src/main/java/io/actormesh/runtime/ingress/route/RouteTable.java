@@ -151,6 +151,14 @@ public final class RouteTable {
     return matches.isEmpty() ? Optional.empty() : Optional.of(allow(matches));
   }
 
+  /** Returns whether a route with any method matches the path, ignoring a trailing slash. */
+  public boolean hasPath(String path) {
+    boolean slash = path.length() > 1 && path.endsWith("/");
+    return !services.isEmpty()
+        && (!matches(path).isEmpty()
+            || (slash && !matches(path.substring(0, path.length() - 1)).isEmpty()));
+  }
+
   private List<RouteMatch> matches(String path) {
     List<RouteMatch> matches = new ArrayList<>();
     root.match(PathText.segments(path), 0, new ArrayList<>(), matches);

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class OpenStream implements UnreadResponse {
 
   /** The reason why the ingress aborted a stream, and the problem to report to the client. */
-  record Abort(StreamEnd end, ProblemDetails problem) {}
+  public record Abort(StreamEnd end, ProblemDetails problem) {}
 
   /** A callback that terminates the stream when it is aborted. It may be called more than once. */
   @FunctionalInterface
-  interface AbortHandler {
+  public interface AbortHandler {
     void abort(Abort abort);
   }
 
@@ -67,12 +67,12 @@ public final class OpenStream implements UnreadResponse {
   }
 
   /** Returns a flow that throttles elements to the client's bandwidth limit. */
-  Flow<Object, Object, NotUsed> throttle() {
+  public Flow<Object, Object, NotUsed> throttle() {
     return bytes == null ? Flow.create() : bytes.pace();
   }
 
   /** Charges bytes that were sent or received to the client's bandwidth limit. */
-  void chargeBytes(int count) {
+  public void chargeBytes(int count) {
     if (bytes != null) {
       bytes.charge(count);
     }
@@ -82,7 +82,7 @@ public final class OpenStream implements UnreadResponse {
    * Replaces the abort handler. The handler is called immediately if the stream has already been
    * aborted.
    */
-  void setAbortHandler(AbortHandler handler) {
+  public void setAbortHandler(AbortHandler handler) {
     abortHandler.set(handler);
     Abort earlier = abort.get();
     if (earlier != null) {
@@ -164,24 +164,24 @@ public final class OpenStream implements UnreadResponse {
   }
 
   /** Records the number of elements that were sent to the client. */
-  void recordElementsSent(long elements) {
+  public void recordElementsSent(long elements) {
     observer.streamElements(elements, 0);
   }
 
   /** Records the number of response bytes that were sent to the client. */
-  void recordBytesSent(int count) {
+  public void recordBytesSent(int count) {
     observer.streamBytes(count);
     chargeBytes(count);
   }
 
   /** Records that an element of the given size in bytes was received from the client. */
-  void recordElementReceived(int count) {
+  public void recordElementReceived(int count) {
     observer.streamElements(0, 1);
     chargeBytes(count);
   }
 
   /** Ends the stream and releases its resources. Only the first call has an effect. */
-  void end(StreamEnd outcome) {
+  public void end(StreamEnd outcome) {
     if (ended.compareAndSet(false, true)) {
       abortHandler.set(null);
       onEnd.run();

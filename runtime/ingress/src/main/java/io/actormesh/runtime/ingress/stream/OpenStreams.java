@@ -46,7 +46,7 @@ public final class OpenStreams {
    *
    * @throws InvalidRequestException if the limit of open streams is reached
    */
-  OpenStream open(RequestExchange exchange) {
+  public OpenStream open(RequestExchange exchange) {
     acquire();
     RouteObserver observer =
         exchange.routeObserver == null ? RouteObserver.NONE : exchange.routeObserver;

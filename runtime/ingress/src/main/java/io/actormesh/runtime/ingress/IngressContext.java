@@ -1,0 +1,75 @@
+package io.actormesh.runtime.ingress;
+
+import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.stream.OpenStreams;
+import io.actormesh.throttle.Limiter;
+import java.util.Collection;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The parts of an ingress that its {@linkplain IngressExtension extensions} use.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class IngressContext {
+
+  private final ActorSystem<?> system;
+  private final IngressSettings settings;
+  private final IngressWiring wiring;
+  private final List<ExposedService<?>> services;
+  private final AccessRules accessRules;
+
+  final RequestCompletion completion;
+  final RequestBody bodies;
+  final OpenStreams streams;
+  final PriorityReserve reserve;
+  final CallHeaderParser headerParser;
+  final String caller;
+
+  IngressContext(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      IngressWiring wiring,
+      Collection<? extends ExposedService<?>> services,
+      Limiter limiter,
+      RequestCompletion completion,
+      RequestBody bodies,
+      OpenStreams streams) {
+    this.system = system;
+    this.settings = settings;
+    this.wiring = wiring;
+    this.services = List.copyOf(services);
+    this.accessRules = new AccessRules(settings.security());
+    this.completion = completion;
+    this.bodies = bodies;
+    this.streams = streams;
+    this.reserve = new PriorityReserve(limiter, wiring.gateway());
+    this.headerParser = new CallHeaderParser(settings);
+    this.caller = MeshCaller.ingress(wiring.node());
+  }
+
+  public ActorSystem<?> system() {
+    return system;
+  }
+
+  public IngressSettings settings() {
+    return settings;
+  }
+
+  public IngressWiring wiring() {
+    return wiring;
+  }
+
+  /** Returns the services that the node exposes. */
+  public List<ExposedService<?>> services() {
+    return services;
+  }
+
+  public AccessRules accessRules() {
+    return accessRules;
+  }
+}

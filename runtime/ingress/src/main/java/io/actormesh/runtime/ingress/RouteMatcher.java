@@ -1,0 +1,30 @@
+package io.actormesh.runtime.ingress;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches requests to the routes of an {@link IngressExtension}. Must be thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+@FunctionalInterface
+public interface RouteMatcher {
+
+  /**
+   * Returns the route for a request, or null if this extension has none. Runs on the event loop for
+   * every admitted request, before authentication, and must therefore be cheap.
+   *
+   * @param path the request's path without the query
+   */
+  @Nullable AttachedRoute match(RequestExchange exchange, String path);
+
+  /** Called when the ingress starts to drain. */
+  default void onDrain() {}
+
+  /** Returns whether this extension serves the exposed contracts as gRPC services. */
+  default boolean servesGrpcContracts() {
+    return false;
+  }
+}

@@ -1,0 +1,19 @@
+package io.actormesh.runtime.ingress.http;
+
+import java.util.List;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+
+/**
+ * A response attribute that supplies the trailers of an HTTP/2 response. HTTP/1.1 responses have no
+ * trailers. A trailers-only response needs no attribute: it has an empty body, and its headers
+ * contain the status.
+ */
+@FunctionalInterface
+public interface ResponseTrailers {
+
+  AttributeKey<ResponseTrailers> KEY = AttributeKey.create("trailers", ResponseTrailers.class);
+
+  /** Returns the trailers, if any. Called on the event loop after the body has completed. */
+  List<HttpHeader> get();
+}
