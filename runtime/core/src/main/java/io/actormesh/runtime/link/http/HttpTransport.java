@@ -29,6 +29,6 @@ public final class HttpTransport {
 
   /** Creates a client for one address that reports the result of each connection attempt. */
   public Upstream upstream(UpstreamSettings settings, Upstream.ConnectListener listener) {
-    throw new UnsupportedOperationException(loops + " " + ticker + " " + resolver);
+    return new PooledUpstream(settings, loops, ticker, resolver, listener);
   }
 }

@@ -34,7 +34,11 @@ public final class UpstreamTls {
     this.warnings = warnings;
   }
 
-  /** Creates a configuration from a supplier of the current context, which must not block. */
+  /**
+   * Creates a configuration from a supplier of the current context. It must not block, and must
+   * return the same instance until the certificates change, because a change retires all
+   * connections.
+   */
   public static UpstreamTls of(Supplier<SSLContext> contexts) {
     return new UpstreamTls(contexts, () -> {}, List::of);
   }
@@ -108,6 +112,16 @@ public final class UpstreamTls {
         });
     engine.setSSLParameters(parameters);
     return engine;
+  }
+
+  /**
+   * Returns whether the server rejected the client certificate. With TLS 1.3, this alert arrives
+   * after the client has completed its handshake, but the server has not read the request.
+   */
+  static boolean isCertificateAlert(Throwable failure) {
+    String reason = Connector.reason(failure);
+    return reason.contains("Received fatal alert")
+        && (reason.contains("certificate") || reason.contains("unknown_ca"));
   }
 
   private static SSLContext defaultContext() {

@@ -1,0 +1,264 @@
+package io.actormesh.runtime.link.http;
+
+import java.util.ArrayDeque;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.Deque;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+
+/** An HTTP/2 connection, which dispatches frames to its streams. Used only on its event loop. */
+final class Http2ClientConnection extends Http2FrameAdapter implements PooledConnection {
+
+  private static final int CONNECTION_WINDOW_INCREMENT = 4 * 1024 * 1024;
+  private static final int LAST_STREAM_ID = Integer.MAX_VALUE - 2;
+  private static final long IDLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /**
+   * The time without any frame from the server after which a canceled request retires the
+   * connection. This detects a dead connection without pings, which gRPC servers limit.
+   */
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final ConnectionPool pool;
+  private final Channel channel;
+  private final Connector connector;
+  private final IntObjectMap<Http2ClientStream> streams = new IntObjectHashMap<>();
+
+  /** The streams that have received frames in the current read. */
+  private final Deque<Http2ClientStream> readable = new ArrayDeque<>();
+
+  private @Nullable Http2ClientCodec codec;
+  private @Nullable ChannelHandlerContext context;
+  private @Nullable Throwable error;
+  private long lastUsedNanos;
+  private long silentSinceNanos;
+  private boolean awaitingFrame;
+  private boolean established;
+  private boolean flushScheduled;
+  private boolean retired;
+
+  private Http2ClientConnection(ConnectionPool pool, Channel channel, Connector connector) {
+    this.pool = pool;
+    this.channel = channel;
+    this.connector = connector;
+    this.lastUsedNanos = pool.upstream().nowNanos();
+  }
+
+  /** Sends the preface. The connector succeeds when the server's settings arrive. */
+  static void install(ConnectionPool pool, Channel channel, Connector connector) {
+    Http2ClientConnection connection = new Http2ClientConnection(pool, channel, connector);
+    Http2ClientCodec codec = Http2ClientCodec.create(connection);
+    connection.codec = codec;
+    codec
+        .connection()
+        .addListener(
+            new Http2ConnectionAdapter() {
+              @Override
+              public void onStreamClosed(Http2Stream stream) {
+                connection.onStreamClosed(stream.id());
+              }
+            });
+    channel.pipeline().addLast(codec);
+    connection.context = channel.pipeline().context(codec);
+    channel.closeFuture().addListener(closed -> connection.onClosed());
+    channel.flush();
+  }
+
+  Http2ClientCodec codec() {
+    return Objects.requireNonNull(codec);
+  }
+
+  ChannelHandlerContext context() {
+    return Objects.requireNonNull(context);
+  }
+
+  @Override
+  public boolean isAvailable() {
+    return !retired && channel.isActive() && codec().connection().local().canOpenStream();
+  }
+
+  @Override
+  public boolean isExpired(long nowNanos) {
+    return streams.isEmpty() && nowNanos - lastUsedNanos > IDLE_TIMEOUT_NANOS;
+  }
+
+  @Override
+  public void retire() {
+    retired = true;
+    flushSoon();
+  }
+
+  @Override
+  public void start(ClientExchange exchange) {
+    int id = codec().connection().local().incrementAndGetNextStreamId();
+    retired |= id >= LAST_STREAM_ID;
+    lastUsedNanos = pool.upstream().nowNanos();
+    if (!awaitingFrame) {
+      awaitingFrame = true;
+      silentSinceNanos = lastUsedNanos;
+    }
+    Http2ClientStream stream = new Http2ClientStream(this, id, exchange);
+    streams.put(id, stream);
+    String scheme = pool.upstream().settings().tls() == null ? "http" : "https";
+    stream.start(RequestHeads.http2(exchange.request(), scheme, pool.upstream().authority()));
+  }
+
+  /**
+   * Flushes after the current task, so that concurrent requests share a system call. Also closes a
+   * retired connection that has no streams.
+   */
+  void flushSoon() {
+    if (flushScheduled || !channel.isOpen()) {
+      return;
+    }
+    flushScheduled = true;
+    pool.loop()
+        .execute(
+            () -> {
+              flushScheduled = false;
+              channel.flush();
+              if (retired && streams.isEmpty()) {
+                var unused = channel.close();
+              }
+            });
+  }
+
+  /** Stops dispatching frames to a stream whose exchange has ended. */
+  void remove(int id) {
+    streams.remove(id);
+    if (awaitingFrame && pool.upstream().nowNanos() - silentSinceNanos > SILENCE_NANOS) {
+      retired = true;
+    }
+    if (retired) {
+      flushSoon();
+    }
+  }
+
+  @Override
+  public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings)
+      throws Http2Exception {
+    if (established) {
+      pool.onCapacity();
+    } else if (isAvailable()) {
+      established = true;
+      Http2Connection state = codec().connection();
+      state
+          .local()
+          .flowController()
+          .incrementWindowSize(state.connectionStream(), CONNECTION_WINDOW_INCREMENT);
+      connector.succeed(this);
+    } else {
+      connector.fail("the server allows no concurrent HTTP/2 streams", null);
+    }
+  }
+
+  @Override
+  public void onHeadersRead(
+      ChannelHandlerContext ctx, int id, Http2Headers headers, int padding, boolean last) {
+    Http2ClientStream stream = streams.get(id);
+    if (stream != null) {
+      markReadable(stream);
+      stream.onHeaders(headers, last);
+    }
+  }
+
+  @Override
+  public void onHeadersRead(
+      ChannelHandlerContext ctx,
+      int id,
+      Http2Headers headers,
+      int dependency,
+      short weight,
+      boolean exclusive,
+      int padding,
+      boolean last) {
+    onHeadersRead(ctx, id, headers, padding, last);
+  }
+
+  @Override
+  public int onDataRead(
+      ChannelHandlerContext ctx, int id, ByteBuf data, int padding, boolean last) {
+    Http2ClientStream stream = streams.get(id);
+    if (stream == null) {
+      return data.readableBytes() + padding;
+    }
+    markReadable(stream);
+    stream.onData(data, last);
+    return padding;
+  }
+
+  @Override
+  public void onRstStreamRead(ChannelHandlerContext ctx, int id, long code) {
+    Http2ClientStream stream = streams.get(id);
+    if (stream != null) {
+      stream.onReset(code);
+    }
+  }
+
+  @Override
+  public void onGoAwayRead(ChannelHandlerContext ctx, int lastId, long code, ByteBuf debugData) {
+    retire();
+    for (Http2ClientStream stream : List.copyOf(streams.values())) {
+      stream.onGoAway(lastId);
+    }
+    pool.onCapacity();
+  }
+
+  private void markReadable(Http2ClientStream stream) {
+    if (!stream.equals(readable.peekLast())) {
+      readable.add(stream);
+    }
+  }
+
+  void onReadComplete() {
+    awaitingFrame = false;
+    for (Http2ClientStream next = readable.poll(); next != null; next = readable.poll()) {
+      next.onReadComplete();
+    }
+  }
+
+  void onStreamError(Http2Exception.StreamException cause) {
+    Http2ClientStream stream = streams.get(cause.streamId());
+    if (stream != null) {
+      stream.onError(cause);
+    }
+  }
+
+  void onError(Throwable cause) {
+    retired = true;
+    if (error == null) {
+      error = cause;
+    }
+    connector.fail(
+        cause instanceof Http2Exception
+            ? "the server does not speak HTTP/2 on this port"
+            : "HTTP/2 handshake failed: " + Connector.reason(cause),
+        cause);
+  }
+
+  private void onStreamClosed(int id) {
+    Http2ClientStream stream = streams.get(id);
+    if (stream != null) {
+      stream.onLost(error);
+    }
+    pool.onCapacity();
+  }
+
+  private void onClosed() {
+    connector.fail("the server closed the connection instead of starting HTTP/2", null);
+    pool.onClosed(this);
+  }
+}

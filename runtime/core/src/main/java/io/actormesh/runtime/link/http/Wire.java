@@ -1,0 +1,20 @@
+package io.actormesh.runtime.link.http;
+
+import org.apache.pekko.util.ByteString;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.HttpHeaders;
+/** The HTTP/1.1 connection or HTTP/2 stream of one exchange. Used only on its event loop. */
+interface Wire {
+
+  /** Writes a chunk of a streamed request body. */
+  ChannelFuture writeChunk(ByteString chunk);
+
+  /** Completes a streamed request body. */
+  void finishRequest(HttpHeaders trailers);
+
+  /** Reports that response bytes have left the exchange's buffer, so that more can be received. */
+  void onConsumed(int bytes);
+
+  /** Resets the stream or closes the connection. The exchange receives no further events. */
+  void abort();
+}
