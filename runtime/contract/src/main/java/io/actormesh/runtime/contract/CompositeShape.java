@@ -27,6 +27,7 @@ public final class CompositeShape implements Shape {
   public static final Object INITIAL_VALUE = new Object();
 
   private final Class<?> rawType;
+  private final List<Class<?>> typeArguments;
   private List<Declaration> declarations = List.of();
   private List<Component> components = List.of();
   private @Nullable RecordAccess access;
@@ -46,8 +47,9 @@ public final class CompositeShape implements Shape {
   public record Component(
       String name, Type type, Shape shape, boolean required, int tag, int index) {}
 
-  CompositeShape(Class<?> rawType) {
-    this.rawType = rawType;
+  CompositeShape(ResolvedType type) {
+    this.rawType = type.raw();
+    this.typeArguments = type.flatArguments();
   }
 
   /**
@@ -66,6 +68,11 @@ public final class CompositeShape implements Shape {
   @Override
   public Class<?> rawType() {
     return rawType;
+  }
+
+  /** Returns the classes of the type arguments, including nested arguments, in source order. */
+  public List<Class<?>> typeArguments() {
+    return typeArguments;
   }
 
   /** Returns the components in declaration order. */

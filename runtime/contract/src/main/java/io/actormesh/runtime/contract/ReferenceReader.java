@@ -60,7 +60,7 @@ final class ReferenceReader {
     // private messages.
     UnionShape shape = protocols.get(type);
     if (shape == null) {
-      shape = new UnionShape(type.raw());
+      shape = new UnionShape(type);
       protocols.put(type, shape);
       new UnionReader(shapes, findings)
           .complete(shape, type, subtypes.messagesOf(type.raw(), excluded), location);

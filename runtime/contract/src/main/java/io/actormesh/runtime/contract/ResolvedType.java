@@ -1,5 +1,6 @@
 package io.actormesh.runtime.contract;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -8,6 +9,16 @@ record ResolvedType(Class<?> raw, List<ResolvedType> arguments) {
 
   int depth() {
     return 1 + arguments.stream().mapToInt(ResolvedType::depth).max().orElse(0);
+  }
+
+  /** Returns the classes of the arguments, including nested arguments, in source order. */
+  List<Class<?>> flatArguments() {
+    List<Class<?>> classes = new ArrayList<>();
+    for (ResolvedType argument : arguments) {
+      classes.add(argument.raw);
+      classes.addAll(argument.flatArguments());
+    }
+    return List.copyOf(classes);
   }
 
   String qualifiedName() {

@@ -94,7 +94,7 @@ final class ShapeReader {
   }
 
   CompositeShape readMessage(Class<?> message, TypeLayout layout, SuppliedComponents supplied) {
-    CompositeShape shape = new CompositeShape(message);
+    CompositeShape shape = new CompositeShape(new ResolvedType(message, List.of()));
     compositeReader.completeMessage(shape, layout, supplied, message.getSimpleName());
     return shape;
   }
@@ -207,7 +207,7 @@ final class ShapeReader {
     }
     UnionShape shape = unions.get(type);
     if (shape == null) {
-      shape = new UnionShape(type.raw());
+      shape = new UnionShape(type);
       unions.put(type, shape);
       new UnionReader(this, findings).complete(shape, type, subtypes.of(type.raw()), location);
     }
@@ -222,7 +222,7 @@ final class ShapeReader {
     }
     CompositeShape shape = composites.get(type);
     if (shape == null) {
-      shape = new CompositeShape(type.raw());
+      shape = new CompositeShape(type);
       composites.put(type, shape);
       compositeReader.complete(shape, type, location);
     }

@@ -13,6 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class UnionShape implements Shape {
   private final Class<?> rawType;
+  private final List<Class<?>> typeArguments;
   private List<Member> members = List.of();
   private Optional<Member> simplest = Optional.empty();
 
@@ -26,8 +27,9 @@ public final class UnionShape implements Shape {
    */
   public record Member(String name, int id, CompositeShape shape) {}
 
-  UnionShape(Class<?> rawType) {
-    this.rawType = rawType;
+  UnionShape(ResolvedType type) {
+    this.rawType = type.raw();
+    this.typeArguments = type.flatArguments();
   }
 
   /** Sets the members. Called once, before the shape is published. */
@@ -47,6 +49,11 @@ public final class UnionShape implements Shape {
   @Override
   public Class<?> rawType() {
     return rawType;
+  }
+
+  /** Returns the classes of the type arguments, including nested arguments, in source order. */
+  public List<Class<?>> typeArguments() {
+    return typeArguments;
   }
 
   /**

@@ -5,9 +5,15 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
-/** Utility methods that derive wire names and tags from Java names. */
-final class WireNames {
+/**
+ * Utility methods that derive wire names and tags from Java names.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class WireNames {
   static final String SYNTAX = "[a-z][a-z0-9-]{0,62}";
 
   private static final Pattern VALID = Pattern.compile(SYNTAX);
@@ -32,7 +38,8 @@ final class WireNames {
     return VALID.matcher(name).matches();
   }
 
-  static String kebab(String javaName) {
+  /** Returns a Java name in kebab case, such as {@code reserve-stock}. */
+  public static String kebab(String javaName) {
     return WORD_START.matcher(javaName).replaceAll("-").replace('_', '-').toLowerCase(Locale.ROOT);
   }
 
@@ -44,7 +51,7 @@ final class WireNames {
    * <p>See Glenn Fowler, Landon Curt Noll and Kiem-Phong Vo, "The FNV Non-Cryptographic Hash
    * Algorithm".
    */
-  static int tag(String name) {
+  public static int tag(String name) {
     int hash = FNV_OFFSET;
     for (int i = 0; i < name.length(); i++) {
       hash = (hash ^ name.charAt(i)) * FNV_PRIME;

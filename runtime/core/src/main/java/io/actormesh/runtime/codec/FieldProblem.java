@@ -10,7 +10,7 @@ import java.util.Set;
  * An encoding or decoding error together with the path of the affected field. The path is built
  * while the stack unwinds, so it adds no overhead for valid messages.
  */
-final class FieldProblem extends RuntimeException {
+public final class FieldProblem extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_NAME_LENGTH = 64;
   private static final int MAX_REASON_LENGTH = 200;
@@ -40,15 +40,15 @@ final class FieldProblem extends RuntimeException {
     this.problem = problem;
   }
 
-  static FieldProblem unreadable(String problem) {
+  public static FieldProblem unreadable(String problem) {
     return new FieldProblem(CodecException.Problem.NOT_READABLE, problem);
   }
 
-  static FieldProblem unwritable(String problem) {
+  public static FieldProblem unwritable(String problem) {
     return new FieldProblem(CodecException.Problem.NOT_SERIALIZABLE, problem);
   }
 
-  static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
+  public static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
     FieldProblem problem = describeUnknownSubtype(actual, expected);
     problem.valueFree = true;
     return problem;
@@ -68,19 +68,19 @@ final class FieldProblem extends RuntimeException {
   }
 
   /** Converts an exception that a library or a user's record threw during decoding. */
-  static FieldProblem whileReading(Exception thrown) {
+  public static FieldProblem whileReading(Exception thrown) {
     return thrown instanceof FieldProblem existing
         ? existing
         : unreadable("malformed: " + reason(thrown));
   }
 
   /** Converts an exception that a library or a user's record threw during encoding. */
-  static FieldProblem whileWriting(Exception thrown) {
+  public static FieldProblem whileWriting(Exception thrown) {
     return thrown instanceof FieldProblem existing ? existing : unwritable(reason(thrown));
   }
 
   /** Converts an exception from a constructor, which may validate its arguments. */
-  static FieldProblem rejectedBy(CompositeShape shape, RuntimeException cause) {
+  public static FieldProblem rejectedBy(CompositeShape shape, RuntimeException cause) {
     return unreadable("rejected by " + shape + ": " + reason(cause));
   }
 
@@ -91,19 +91,19 @@ final class FieldProblem extends RuntimeException {
   }
 
   /** Prepends the name of a record component to the path. */
-  FieldProblem inField(String component) {
+  public FieldProblem inField(String component) {
     path = "." + component + path;
     return this;
   }
 
   /** Prepends the index of a collection element to the path. */
-  FieldProblem atIndex(int index) {
+  public FieldProblem atIndex(int index) {
     path = "[" + index + "]" + path;
     return this;
   }
 
   /** Prepends a map key to the path. */
-  FieldProblem atKey(String key) {
+  public FieldProblem atKey(String key) {
     path = "[" + quote(key) + "]" + path;
     return this;
   }
@@ -124,7 +124,7 @@ final class FieldProblem extends RuntimeException {
     return problem;
   }
 
-  CodecException toCodecException() {
+  public CodecException toCodecException() {
     String location =
         path.isEmpty() ? "root value" : path.startsWith(".") ? path.substring(1) : path;
     return new CodecException(kind, location + ": " + problem);

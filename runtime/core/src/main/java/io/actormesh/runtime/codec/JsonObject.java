@@ -139,10 +139,7 @@ final class JsonObject extends JacksonValue {
         if (components[i].required()) {
           throw FieldProblem.unreadable("missing").inField(components[i].name());
         }
-        fields[i] =
-            shape.declaration(i).assigned()
-                ? CompositeShape.INITIAL_VALUE
-                : AbsentValues.missingValue(shape, i, true);
+        fields[i] = ExternalValues.missingValue(shape, i);
       }
     }
   }

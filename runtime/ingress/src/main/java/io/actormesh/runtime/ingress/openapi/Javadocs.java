@@ -25,12 +25,13 @@ public final class Javadocs {
 
   private final Map<Class<?>, Properties> byTopLevel = new HashMap<>();
 
-  Optional<String> of(Class<?> type) {
+  /** Returns the Javadoc of a type. */
+  public Optional<String> of(Class<?> type) {
     return text(type, type.getName());
   }
 
   /** Returns the Javadoc of a record component, or of a field that a class declares or inherits. */
-  Optional<String> of(Class<?> type, String component) {
+  public Optional<String> of(Class<?> type, String component) {
     Class<?> parent = type.getSuperclass();
     return text(type, type.getName() + "#" + component)
         .or(() -> parent == null ? Optional.empty() : of(parent, component));
