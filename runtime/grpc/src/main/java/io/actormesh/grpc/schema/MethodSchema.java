@@ -35,6 +35,12 @@ public interface MethodSchema<C> {
    */
   C decodeRequest(byte[] bytes, int offset, int length);
 
+  /**
+   * Fails if a route binds the entity key to a component whose value in the message differs from
+   * the key. Over HTTP both come from one path parameter, so an entity can rely on their equality.
+   */
+  void checkKey(C message, String key);
+
   /** Decodes an element of a client stream. Fails if the message is a second head. */
   Object decodeElement(byte[] bytes, int offset, int length);
 

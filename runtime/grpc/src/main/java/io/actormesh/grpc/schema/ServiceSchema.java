@@ -16,9 +16,13 @@ public interface ServiceSchema<C> {
   /** The metadata entry that carries the entity key of a {@code Placement.keyed()} service. */
   String KEY_METADATA = "mesh-entity-key";
 
-  /** Maps every operation that has an HTTP route to a method. */
+  /**
+   * Maps every operation that has an HTTP route to a method.
+   *
+   * @throws IllegalArgumentException if two names of one type hash to the same number
+   */
   static <C> ServiceSchema<C> of(ExposedService<C> service) {
-    throw new UnsupportedOperationException("No protobuf mapping for " + service.contract());
+    return new ContractSchema<>(service);
   }
 
   ServiceContract<C> contract();

@@ -1,0 +1,145 @@
+package io.actormesh.grpc.schema;
+
+import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.ingress.route.Route;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/** The implementation of {@link MethodSchema}. */
+final class OperationSchema<C> implements MethodSchema<C> {
+  private static final int HEAD = 0;
+
+  private final Operation<C> operation;
+  private final String name;
+  private final String path;
+  private final boolean hasHead;
+  private final List<KeyComponent> keyComponents;
+
+  /** The components of the operation's message, other than the streamed argument. */
+  private final MessageType components;
+
+  private final MessageType request;
+  private final MessageType reply;
+
+  /** The content of a message of a client stream that has a head. */
+  private record Part(boolean isHead, Object value) {}
+
+  OperationSchema(
+      String serviceName, Operation<C> operation, List<Route<C>> routes, TypeMapper types) {
+    this.keyComponents = KeyComponent.of(operation, routes);
+    this.operation = operation;
+    this.name = Identifiers.ofWireName(operation.name());
+    this.path = "/" + serviceName + "/" + name;
+    this.components = new MessageType(label(operation.streamsArgument() ? "Head" : "Request"));
+    new RecordMapper(operation.message(), types).defineRequest(components, operation);
+    this.hasHead = operation.streamsArgument() && !components.fields().isEmpty();
+    this.request =
+        operation
+            .argumentElement()
+            .map(element -> hasHead ? headOrElement(types.type(element)) : types.message(element))
+            .orElse(components);
+    this.reply =
+        operation
+            .reply()
+            .or(operation::replyElement)
+            .map(types::message)
+            .orElseGet(() -> WellKnownTypes.empty(Done.getInstance()));
+  }
+
+  private TypeLabel label(String suffix) {
+    return new TypeLabel(
+        suffix + " " + name, name + suffix, name + suffix, operation.messageType());
+  }
+
+  private MessageType headOrElement(ProtoType element) {
+    MessageType type = new OneofType(label("Request"), Part.class, Map.of());
+    type.define(
+        List.of(
+            OneofType.member("head", FieldNumbers.of("(head)"), components),
+            OneofType.member("element", FieldNumbers.of("(element)"), element)),
+        (message, states) -> {
+          int field = OneofType.selected(message, states);
+          return new Part(field == HEAD, message.value(states, field));
+        });
+    return type;
+  }
+
+  MessageType request() {
+    return request;
+  }
+
+  MessageType reply() {
+    return reply;
+  }
+
+  @Override
+  public Operation<C> operation() {
+    return operation;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String path() {
+    return path;
+  }
+
+  @Override
+  public boolean hasHead() {
+    return hasHead;
+  }
+
+  @Override
+  public C decodeRequest(byte[] bytes, int offset, int length) {
+    return operation
+        .messageType()
+        .cast(
+            hasHead
+                ? decodePart(bytes, offset, length, true)
+                : components.decode(bytes, offset, length));
+  }
+
+  @Override
+  public void checkKey(C message, String key) {
+    for (KeyComponent component : keyComponents) {
+      component.check(operation.value(message, component.position()), key);
+    }
+  }
+
+  @Override
+  public Object decodeElement(byte[] bytes, int offset, int length) {
+    return hasHead
+        ? decodePart(bytes, offset, length, false)
+        : request.decode(bytes, offset, length);
+  }
+
+  private Object decodePart(byte[] bytes, int offset, int length, boolean first) {
+    Part part = (Part) request.decode(bytes, offset, length);
+    if (part.isHead() != first) {
+      throw FieldProblem.unreadable(
+              first
+                  ? "missing; the first message of the stream must set this field"
+                  : "only the first message of the stream may set this field")
+          .inField("head")
+          .toCodecException();
+    }
+    return part.value();
+  }
+
+  @Override
+  public byte[] encodeReply(@Nullable Object value, int headroom) {
+    if (operation.oneWay()) {
+      return new byte[headroom];
+    }
+    if (value == null) {
+      throw FieldProblem.unwritable("must not be null").toCodecException();
+    }
+    return reply.encode(value, headroom);
+  }
+}

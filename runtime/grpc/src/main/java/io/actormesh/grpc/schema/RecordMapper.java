@@ -1,0 +1,156 @@
+package io.actormesh.grpc.schema;
+
+import io.actormesh.runtime.codec.ExternalValues;
+import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.mapping.Conversion;
+import io.actormesh.runtime.codec.mapping.JsonField;
+import io.actormesh.runtime.codec.mapping.ObjectMapping;
+import io.actormesh.runtime.codec.mapping.ValueMapping;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.Shape;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps a record or class to the fields of a message. A field is visible in requests and replies
+ * exactly if it is visible in their JSON form.
+ */
+final class RecordMapper {
+  private static final int NO_FIELD = -1;
+
+  private final CompositeShape shape;
+  private final TypeMapper types;
+  private final ObjectMapping mapping;
+  private final List<ProtoField> fields = new ArrayList<>();
+
+  /** The position of the field that sets each component, or {@link #NO_FIELD}. */
+  private final int[] sources;
+
+  /** Whether each component gets its Java default if its field is absent. */
+  private final boolean[] defaulted;
+
+  RecordMapper(CompositeShape shape, TypeMapper types) {
+    this.shape = shape;
+    this.types = types;
+    this.mapping = ObjectMapping.of(shape);
+    this.sources = new int[shape.components().size()];
+    this.defaulted = new boolean[sources.length];
+    Arrays.fill(sources, NO_FIELD);
+  }
+
+  /** Defines the request of an operation, which never occurs in a reply. */
+  void defineRequest(MessageType message, Operation<?> operation) {
+    addProperties(true, false);
+    message.define(fields, assembler(components -> operation.create(components, null)));
+  }
+
+  /** Defines a value that a request or reply contains. */
+  void defineValue(MessageType message) {
+    ValueMapping single = ValueMapping.of(shape);
+    Conversion creator = single.creator().orElse(null);
+    if (creator != null) {
+      addCreator(creator, single.value());
+    }
+    single
+        .value()
+        .filter(value -> creator == null || !creator.shape().equals(value.shape()))
+        .ifPresent(value -> add("value", false, value.shape(), value.function()));
+    addProperties(creator == null, !single.annotated());
+    message.define(
+        fields,
+        creator == null
+            ? assembler(shape::create)
+            : (type, states) -> ExternalValues.create(shape, creator, type.value(states, 0)));
+  }
+
+  /** Adds the argument of a delegating creator. It shares a field with a value of its own type. */
+  private void addCreator(Conversion creator, Optional<Conversion> value) {
+    if (value.isPresent() && value.get().shape().equals(creator.shape())) {
+      add("value", true, creator.shape(), value.get().function());
+    } else {
+      add("input", true, creator.shape(), null);
+    }
+  }
+
+  private void add(
+      String name,
+      boolean input,
+      Shape value,
+      @Nullable Function<Object, @Nullable Object> getter) {
+    // The parentheses distinguish the number from that of a component with the same name.
+    int number = FieldNumbers.of("(" + name + ")");
+    fields.add(new ProtoField(name, name, name, number, types.field(value, false), input, getter));
+  }
+
+  private void addProperties(boolean requests, boolean replies) {
+    for (JsonField property : mapping.fields()) {
+      boolean input = requests && property.inRequests();
+      boolean output = replies && property.inReplies();
+      if (input || output) {
+        addProperty(property, input, output);
+      }
+    }
+  }
+
+  private void addProperty(JsonField property, boolean input, boolean output) {
+    int component = property.component();
+    String javaName = property.javaName();
+    boolean computed = component == JsonField.COMPUTED;
+    boolean nullable =
+        computed
+            ? !property.shape().rawType().isPrimitive()
+            : !property.required() && !shape.components().get(component).required();
+    FieldCodec codec =
+        types.field(property.shape(), nullable || property.inclusion().mayOmitValues());
+    if (input) {
+      sources[component] = fields.size();
+      // Protobuf cannot distinguish an empty collection from an absent one, so it stays empty.
+      defaulted[component] = !property.required() && codec instanceof SingularField;
+    }
+    // A getter that returns another type than its field needs a protobuf field of its own.
+    boolean converted = computed && mapping.component(javaName).isPresent();
+    String jsonName = converted ? javaName + "Output" : javaName;
+    fields.add(
+        new ProtoField(
+            Identifiers.snakeCase(jsonName),
+            jsonName,
+            javaName,
+            FieldNumbers.of(converted ? javaName + "()" : javaName),
+            codec,
+            input,
+            output ? getter(property) : null));
+  }
+
+  private Function<Object, @Nullable Object> getter(JsonField property) {
+    if (!property.inclusion().mayOmitValues()) {
+      return owner -> property.value(shape, owner);
+    }
+    return owner -> {
+      Object value = property.value(shape, owner);
+      return property.inclusion().omits().test(value) ? null : value;
+    };
+  }
+
+  private MessageType.Assembler assembler(Function<@Nullable Object[], Object> constructor) {
+    return (message, states) -> {
+      @Nullable Object[] components = new Object[sources.length];
+      for (int i = 0; i < components.length; i++) {
+        int field = sources[i];
+        components[i] =
+            field == NO_FIELD || (defaulted[i] && states[field] == null)
+                ? ExternalValues.missingValue(shape, i)
+                : message.value(states, field);
+      }
+      try {
+        return constructor.apply(components);
+      } catch (RuntimeException rejected) {
+        throw FieldProblem.rejectedBy(shape, rejected);
+      }
+    };
+  }
+}
