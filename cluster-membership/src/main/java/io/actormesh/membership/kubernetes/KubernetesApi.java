@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists pods through the Kubernetes API, using the pod's service account. This class is
+ * Lists resources through the Kubernetes API, using the pod's service account. This class is
  * thread-safe.
  */
 final class KubernetesApi {
@@ -50,11 +50,21 @@ final class KubernetesApi {
    * @throws MembershipException if the API address or the service account files are missing
    */
   CompletableFuture<List<Pod>> pods(String namespace, String selector, Duration timeout) {
+    return list("/api/v1", namespace, "pods", "labelSelector", selector, timeout)
+        .thenApply(items -> items.stream().map(Pod::new).toList());
+  }
+
+  /**
+   * Returns the resources that match a selector. Fails in the same way as {@link #pods}.
+   *
+   * @param group the path of the API group and version, such as {@code /api/v1}
+   * @param parameter {@code labelSelector} or {@code fieldSelector}
+   */
+  CompletableFuture<List<JsonNode>> list(
+      String group, String namespace, String resource, String parameter, String selector, Duration timeout) {
     URI api = settings.address();
     String path =
-        "/api/v1/namespaces/"
-            + namespace
-            + "/pods?labelSelector="
+        group + "/namespaces/" + namespace + "/" + resource + "?" + parameter + "="
             + URLEncoder.encode(selector, StandardCharsets.UTF_8);
     HttpRequest request =
         HttpRequest.newBuilder(api.resolve(path))
@@ -72,7 +82,7 @@ final class KubernetesApi {
               if (response == null) {
                 throw KubernetesErrors.noResponse(api, failure);
               }
-              return read(namespace, response);
+              return read(resource, namespace, response);
             },
             executor);
   }
@@ -90,15 +100,15 @@ final class KubernetesApi {
     }
   }
 
-  private static List<Pod> read(String namespace, HttpResponse<String> response) {
+  private static List<JsonNode> read(String resource, String namespace, HttpResponse<String> response) {
     JsonNode body = parseJson(response.body());
     if (response.statusCode() != OK) {
       throw KubernetesErrors.errorResponse(
-          response.statusCode(), body.path("message").asText(), namespace);
+          response.statusCode(), body.path("message").asText(), resource, namespace);
     }
-    List<Pod> pods = new ArrayList<>();
-    body.path("items").forEach(item -> pods.add(new Pod(item)));
-    return pods;
+    List<JsonNode> items = new ArrayList<>();
+    body.path("items").forEach(items::add);
+    return items;
   }
 
   private static JsonNode parseJson(String body) {

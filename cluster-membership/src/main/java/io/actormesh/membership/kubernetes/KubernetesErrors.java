@@ -43,7 +43,7 @@ final class KubernetesErrors {
   }
 
   /** Returns the exception for an error response from the API server. */
-  static MembershipException errorResponse(int status, String message, String namespace) {
+  static MembershipException errorResponse(int status, String message, String resource, String namespace) {
     String detail = message.isEmpty() ? "" : ": " + message;
     return switch (status) {
       case UNAUTHORIZED ->
@@ -53,8 +53,8 @@ final class KubernetesErrors {
                   + " the pod.");
       case FORBIDDEN ->
           new MembershipException(
-              "This pod's service account is not allowed to list pods (403)" + detail,
-              "Grant the service account a Role with the list verb for pods in namespace "
+              "This pod's service account is not allowed to list " + resource + " (403)" + detail,
+              "Grant the service account a Role with the list verb for " + resource + " in namespace "
                   + namespace
                   + ", and a RoleBinding, as in deploy/kubernetes/access.yaml.");
       default ->

@@ -103,6 +103,7 @@ class ArchitectureTest {
               "io.actormesh.runtime.host..",
               "io.actormesh.runtime.client..",
               "io.actormesh.runtime.codec..",
+              "io.actormesh.runtime.external..",
               "io.actormesh.runtime.memory..",
               "io.actormesh.runtime.stream..",
               "io.actormesh.runtime.ingress.http..",

@@ -50,22 +50,34 @@ public final class OperationAccess {
     if (trusted && policy.rules().isEmpty() && !policy.otherwise().denies(gate.prod())) {
       return null;
     }
-    return decisionFor(policy, call).check(call.identity());
+    return decisionFor(policy, node, call.caller()).check(call.identity());
+  }
+
+  /**
+   * Returns the rejection for a call from this node to an external service, or {@code null} if the
+   * call is allowed. Unlike a hosted service, an external service without rules is open in the
+   * {@code prod} profile, because it authorizes its callers itself.
+   */
+  public @Nullable Refusal externalRefusal(
+      AccessPolicy policy, String caller, @Nullable String identity) {
+    if (policy.rules().isEmpty() && policy.otherwise() != AccessPolicy.Otherwise.DENY) {
+      return null;
+    }
+    return decisionFor(policy, null, caller).check(identity);
   }
 
   // Policies are compared by identity, so a newly published policy invalidates the cache.
   @SuppressWarnings("ReferenceEquality")
-  private CallerDecision decisionFor(AccessPolicy policy, InboundCall call) {
+  private CallerDecision decisionFor(AccessPolicy policy, @Nullable CallingNode remoteNode, String caller) {
     DecisionCache current = cache;
     if (current == null || current.policy() != policy) {
       current = new DecisionCache(policy, new ConcurrentHashMap<>());
       cache = current;
     }
-    CallingNode remoteNode = call.node();
     CallingNode node = remoteNode == null ? gate.self() : remoteNode;
     Map<String, CallerDecision> callers = current.decisions().get(node);
-    CallerDecision decision = callers == null ? null : callers.get(call.caller());
-    return decision == null ? computeDecision(current, node, call.caller()) : decision;
+    CallerDecision decision = callers == null ? null : callers.get(caller);
+    return decision == null ? computeDecision(current, node, caller) : decision;
   }
 
   private CallerDecision computeDecision(DecisionCache current, CallingNode node, String caller) {

@@ -1,5 +1,5 @@
 /**
- * Access control for the services that this node hosts. A policy's rules are evaluated once per
+ * Access control for the services that this node hosts, and the external services that it calls. A policy's rules are evaluated once per
  * caller, so each call only needs to look up the cached decision.
  */
 @ApiStatus.Internal

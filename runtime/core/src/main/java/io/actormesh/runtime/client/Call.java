@@ -43,6 +43,10 @@ public final class Call<C> implements LimitedCall, Work {
 
   public final OperationTarget<C> target;
   public final C message;
+
+  /** The message of a call to an external service, or null for a call to a mesh service. */
+  public final @Nullable ExternalExchange external;
+
   public final String caller;
   public final long startedNanos;
   public final long deadlineNanos;
@@ -153,7 +157,8 @@ public final class Call<C> implements LimitedCall, Work {
     // The ingress counts the bytes of its generated routes, so they are not counted again here.
     boolean counted = route != null && !route.equals(RequestScope.ROUTE);
     this.bytes = counted ? null : target.limits().byteLimiter(flow());
-    this.argument = CallArgument.of(target, message, settings.service().maxPayload(), bytes);
+    this.external = target.external() == null ? null : (ExternalExchange) message;
+    this.argument = external != null ? null : CallArgument.of(target, message, settings.service().maxPayload(), bytes);
     this.message =
         argument == null ? message : target.operation().withArgument(message, argument.local());
     this.baggage = settings.baggage();
@@ -207,7 +212,7 @@ public final class Call<C> implements LimitedCall, Work {
   /** Encodes the message for the first remote attempt. Later attempts reuse the encoded bytes. */
   public void encode(ByteBufAllocator buffers) {
     synchronized (this) {
-      if (payload == null && !released) {
+      if (payload == null && !released && external == null) {
         payload = target.codec().encodeRequest(message, buffers, service.maxPayload());
       }
     }
@@ -278,12 +283,14 @@ public final class Call<C> implements LimitedCall, Work {
 
   @Override
   public @Nullable String header(String name) {
-    return baggage.get(name);
+    String value = baggage.get(name);
+    return value == null && external != null ? external.header(name) : value;
   }
 
   @Override
   public @Nullable Object argument(String path) {
-    return target.fields().value(message, path);
+    MessageFields fields = target.fields();
+    return fields == null ? null : fields.value(message, path);
   }
 
   @Override
@@ -319,7 +326,7 @@ public final class Call<C> implements LimitedCall, Work {
    * replayed.
    */
   public boolean isArgumentConsumed() {
-    return argument != null && argument.isConsumed();
+    return external == null ? argument != null && argument.isConsumed() : external.isBodyConsumed();
   }
 
   /**

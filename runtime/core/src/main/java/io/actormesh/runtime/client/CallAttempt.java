@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import org.reactivestreams.Publisher;
 import static io.actormesh.runtime.tracing.SpanAttributes.QUEUED;
 import static io.actormesh.runtime.tracing.SpanAttributes.SERVED;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
@@ -62,6 +63,9 @@ public final class CallAttempt<C> extends OutboundCall {
   private int number;
   private int requestBytes;
 
+  /** The HTTP exchange, if this attempt has been sent to an external service. */
+  volatile @Nullable ExternalAttempt external;
+
   public CallAttempt(Call<C> call, Endpoint endpoint, Link link, Ticker ticker) {
     this.call = call;
     this.endpoint = endpoint;
@@ -77,7 +81,12 @@ public final class CallAttempt<C> extends OutboundCall {
    * @return false if the call has already completed and the attempt must not be sent
    */
   public boolean start() {
-    if (!endpoint.info().local()) {
+    if (call.external != null) {
+      if (call.isCompleted()) {
+        return false;
+      }
+      requestBytes = call.external.request().http().body().size();
+    } else if (!endpoint.info().local()) {
       payload = call.retainedPayload();
       if (payload == null) {
         return false;
@@ -100,6 +109,10 @@ public final class CallAttempt<C> extends OutboundCall {
   /** Requests that the serving node cancel this attempt if it has not started yet. */
   void recall() {
     link.recall(this);
+  }
+
+  Call<C> call() {
+    return call;
   }
 
   public Endpoint endpoint() {
@@ -307,21 +320,25 @@ public final class CallAttempt<C> extends OutboundCall {
     call.fail(rejected.toFailure(call));
   }
 
-  private void fail(AttemptFailure failure) {
+  void fail(AttemptFailure failure) {
     recordResult(failure, 0);
     call.attemptFailed(this, failure);
   }
 
-  private void recordResult(@Nullable AttemptFailure failure, int replyBytes) {
-    FailureCode code = failure == null ? null : failure.code();
+  void recordResult(@Nullable AttemptFailure failure, int replyBytes) {
     long now = ticker.nowNanos();
+    recordResult(failure, replyBytes, now - startedNanos, now);
+  }
+
+  void recordResult(@Nullable AttemptFailure failure, int replyBytes, long latencyNanos, long now) {
+    FailureCode code = failure == null ? null : failure.code();
     AttemptResult result = failure == null ? AttemptResult.ANSWERED : failure.result();
     endpoint.load().end();
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
     call.target
         .route()
-        .onAttemptCompleted(endpoint, result, now - startedNanos, retryAfterNanos, now);
+        .onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, now);
     if (result == AttemptResult.ANSWERED) {
       if (call.session != null) {
         call.session.bind(call.bound(), endpoint.id().hash());
@@ -331,7 +348,7 @@ public final class CallAttempt<C> extends OutboundCall {
     if (call.bytes != null) {
       call.bytes.charge(requestBytes + replyBytes);
     }
-    edge.recordEnd(code, now - startedNanos, requestBytes, replyBytes);
+    edge.recordEnd(code, latencyNanos, requestBytes, replyBytes);
     if (span != null) {
       endSpan(span, failure);
     }

@@ -20,16 +20,14 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A factory for the calls to one service. Resolves the deadline, priority, caller and trace context
- * of each call.
- */
+/** A factory for the calls to one service. */
 final class CallFactory<C> {
 
   private final ServiceContract<C> contract;
   private final Map<Operation<C>, OperationTarget<C>> targets;
   private final PublishedPolicy policy;
   private final ClientEnvironment environment;
+  private final CallSettingsResolver resolver;
 
   CallFactory(
       ServiceContract<C> contract,
@@ -40,6 +38,7 @@ final class CallFactory<C> {
     this.targets = targets;
     this.policy = policy;
     this.environment = environment;
+    this.resolver = new CallSettingsResolver(environment);
   }
 
   ServiceContract<C> contract() {
@@ -86,9 +85,10 @@ final class CallFactory<C> {
               + contract.name()
               + ")");
     }
-    Call<C> call =
-        new Call<>(
-            path, target, message, resolveSettings(operation, source, options), completionListener);
+    ServicePolicy service = policy.current();
+    CallSettings settings =
+        resolver.resolve(service, service.operation(operation.name()), source, options);
+    Call<C> call = new Call<>(path, target, message, settings, completionListener);
     call.messageBytes = options.messageBytes();
     call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
     Priority rulePriority = call.service.traffic().priority(call);
@@ -96,117 +96,5 @@ final class CallFactory<C> {
       call.priority = rulePriority;
     }
     return call;
-  }
-
-  private CallSettings resolveSettings(
-      Operation<C> operation, CallDefaults source, CallOptions options) {
-    CallContext context = source.context() == null ? AmbientContext.current() : source.context();
-    RequestScope request = RequestScope.of(context);
-    // Without a priority from the HTTP client, the operation's priority applies.
-    CallContext prioritySource = request == null || request.hasPriority() ? context : null;
-    ServicePolicy service = policy.current();
-    OperationPolicy operationPolicy = service.operation(operation.name());
-    long now = environment.node().ticker().nowNanos();
-    return new CallSettings(
-        caller(context, source, options),
-        priority(prioritySource, source, options, operationPolicy),
-        now,
-        deadline(now, context, source, options, operationPolicy),
-        trace(context, source, options),
-        identity(context, options),
-        request == null || options.flow() != 0 ? options.flow() : request.flow(),
-        request == null ? options.route() : RequestScope.ROUTE,
-        baggage(context, source, options),
-        options.session() == null ? source.session() : options.session(),
-        earlierAttempts(context, source),
-        context,
-        service,
-        operationPolicy);
-  }
-
-  private String caller(@Nullable CallContext context, CallDefaults source, CallOptions options) {
-    if (options.caller() != null) {
-      return options.caller();
-    }
-    if (context != null) {
-      return context.service().isEmpty() ? context.caller() : context.service();
-    }
-    return source.owner() == null ? environment.node().name() : source.owner();
-  }
-
-  private static Priority priority(
-      @Nullable CallContext context,
-      CallDefaults source,
-      CallOptions options,
-      OperationPolicy operationPolicy) {
-    if (options.priority() != null) {
-      return options.priority();
-    }
-    if (source.priority() != null) {
-      return source.priority();
-    }
-    return context == null ? operationPolicy.priority() : context.priority();
-  }
-
-  private static long deadline(
-      long now,
-      @Nullable CallContext context,
-      CallDefaults source,
-      CallOptions options,
-      OperationPolicy operationPolicy) {
-    Duration requested = options.deadline() == null ? source.deadline() : options.deadline();
-    long deadlineNanos =
-        now + (requested == null ? operationPolicy.deadline() : requested).toNanos();
-    if (context == null || source.detached()) {
-      return deadlineNanos;
-    }
-    // The timestamps are compared by subtraction, because nanosecond timestamps may overflow.
-    return context.deadlineNanos() - deadlineNanos < 0 ? context.deadlineNanos() : deadlineNanos;
-  }
-
-  /**
-   * Returns the number of earlier attempts of the parent call. A detached call does not inherit
-   * this count, because it typically performs compensation or cleanup that must be retried
-   * independently.
-   */
-  private static int earlierAttempts(@Nullable CallContext context, CallDefaults source) {
-    return context == null || source.detached() ? 0 : context.attempt() - 1;
-  }
-
-  private static @Nullable String identity(@Nullable CallContext context, CallOptions options) {
-    if (options.identity() != null) {
-      return options.identity();
-    }
-    return context == null ? null : context.identity();
-  }
-
-  private static Baggage baggage(
-      @Nullable CallContext context, CallDefaults source, CallOptions options) {
-    Baggage explicit = options.baggage().over(source.baggage());
-    return context == null ? explicit : explicit.over(context.baggage());
-  }
-
-  private @Nullable TraceContext trace(
-      @Nullable CallContext context, CallDefaults source, CallOptions options) {
-    if (options.trace() != null) {
-      return options.trace();
-    }
-    if (environment.observation().tracing() != null) {
-      return parentTrace(context, source);
-    }
-    TraceContext parent = context == null ? null : context.trace();
-    return parent == null ? null : parent.child(environment.node().random());
-  }
-
-  /**
-   * Returns the parent trace context to use if tracing is enabled. The tracing layer later creates
-   * a child span for the call.
-   */
-  private static @Nullable TraceContext parentTrace(
-      @Nullable CallContext context, CallDefaults source) {
-    // A span that the application started while handling the inbound call takes precedence over the
-    // span of that call.
-    TraceContext current = source.context() == null ? Tracing.current() : null;
-    return current != null || context == null ? current : context.trace();
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
@@ -57,6 +58,7 @@ public final class Clients implements AutoCloseable {
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<String, ServiceBulkhead> bulkheads = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, ExternalCalls> externals = new ConcurrentHashMap<>();
 
   /** Creates the client factory for the node that {@code environment} describes. */
   public Clients(ClientEnvironment environment) {
@@ -87,6 +89,13 @@ public final class Clients implements AutoCloseable {
     return routedClient(contract).withOwner(owner);
   }
 
+  /** Creates the sender for an external service. Must be called at most once per service. */
+  public ExternalCalls addExternal(ExternalDestination destination) {
+    ExternalCalls calls = new ExternalCalls(destination, environment, path, completions);
+    externals.put(calls.service(), calls);
+    return calls;
+  }
+
   @SuppressWarnings("unchecked") // Each client is created from the contract that is its map key.
   private <C> RoutedClient<C> routedClient(ServiceContract<C> contract) {
     return (RoutedClient<C>) clients.computeIfAbsent(contract, this::newClient);
@@ -105,6 +114,7 @@ public final class Clients implements AutoCloseable {
    */
   public void clearEdgeCache() {
     clients.values().forEach(RoutedClient::clearEdgeCache);
+    externals.values().forEach(ExternalCalls::clearEdgeCache);
   }
 
   private <C> RoutedClient<C> newClient(ServiceContract<C> contract) {
@@ -190,6 +200,7 @@ public final class Clients implements AutoCloseable {
   public void close() {
     path.close();
     bulkheads.values().forEach(bulkhead -> bulkhead.waiting().close());
+    externals.values().forEach(external -> external.bulkhead().waiting().close());
   }
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */
@@ -207,16 +218,30 @@ public final class Clients implements AutoCloseable {
    */
   public List<CallerLimitsSnapshot> callerStats() {
     long now = environment.node().ticker().nowNanos();
-    return bulkheads.entrySet().stream()
+    return reportedBulkheads().entrySet().stream()
         .map(each -> each.getValue().stats(each.getKey(), now))
         .toList();
   }
 
   /** Returns this node's share and usage of each cluster-wide quota. */
   public List<QuotaSnapshot> quotaStats() {
-    return bulkheads.values().stream()
+    return reportedBulkheads().values().stream()
         .flatMap(bulkhead -> bulkhead.limits().quotaStats().stream())
         .toList();
+  }
+
+  /** Returns a snapshot of the limits that only external services have. */
+  public List<ExternalLimitsSnapshot> externalStats() {
+    return externals.values().stream()
+        .map(each -> new ExternalLimitsSnapshot(each.service(), each.bulkhead().limits().externalStats()))
+        .toList();
+  }
+
+  /** Returns one bulkhead per name. A mesh service hides an external service of the same name. */
+  private Map<String, ServiceBulkhead> reportedBulkheads() {
+    Map<String, ServiceBulkhead> all = new HashMap<>(bulkheads);
+    externals.forEach((name, external) -> all.putIfAbsent(name, external.bulkhead()));
+    return all;
   }
 
   private ServiceBulkhead newBulkhead(String service) {

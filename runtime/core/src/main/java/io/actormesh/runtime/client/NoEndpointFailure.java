@@ -38,7 +38,7 @@ public final class NoEndpointFailure {
     } else {
       String restriction = call.target.route().restriction(call);
       String message =
-          restriction.isEmpty() ? describe(endpoints) : restriction + NO_MATCHING_ENDPOINT;
+          restriction.isEmpty() ? describe(call, endpoints) : restriction + NO_MATCHING_ENDPOINT;
       message += extraMessage.isEmpty() ? "" : " " + extraMessage;
       if (limit == null) {
         call.fail(FailureCode.NO_ROUTE, Started.NO, message, RETRY_AFTER);
@@ -48,9 +48,10 @@ public final class NoEndpointFailure {
     }
   }
 
-  private static String describe(EndpointSet endpoints) {
+  private static String describe(Call<?> call, EndpointSet endpoints) {
     if (endpoints.endpoints().isEmpty()) {
-      return "No node in the mesh hosts the service.";
+      ExternalTarget external = call.target.external();
+      return external == null ? "No node in the mesh hosts the service." : external.discovery().describeEmptyResult();
     }
     return "None of the service's "
         + endpoints.endpoints().size()

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client;
 
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.client.diagnostics.CallStats;
@@ -16,6 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The state that all calls from this node to one operation share.
  *
+ * @param contractOperation the operation, or null for an external service, which has no contract
+ *     and therefore also no fields and no codec
  * @param fields the accessor for the message fields that policies refer to
  * @param groups tests whether this node belongs to a group that a policy names
  * @param key the identifier of the operation on a link
@@ -24,15 +28,16 @@ import org.jetbrains.annotations.ApiStatus;
  * @param retries this node's retry budget for the service
  * @param waiting the queue of this node's calls that wait for an endpoint of the service
  * @param decisions the sampler that attaches routing decisions to failures
+ * @param external the state of an external service, or null for a mesh service
  * @hidden
  */
 @ApiStatus.Internal
 public record OperationTarget<C>(
-    Operation<C> operation,
-    MessageFields fields,
+    @Nullable Operation<C> contractOperation,
+    @Nullable MessageFields fields,
     Predicate<String> groups,
     OperationKey key,
-    OperationCodec<C> codec,
+    @Nullable OperationCodec<C> operationCodec,
     ServiceRoute route,
     CallerLimits limits,
     RemoteAdmissionLevel overload,
@@ -40,7 +45,23 @@ public record OperationTarget<C>(
     WaitingCalls waiting,
     CallStats stats,
     RouteDecisionSampler decisions,
-    ClientStreams streams) {
+    ClientStreams streams,
+    @Nullable ExternalTarget external) {
+
+  /** Creates the target for an operation of a contract. */
+  public OperationTarget(Operation<C> operation, MessageFields fields, Predicate<String> groups, OperationKey key, OperationCodec<C> codec, ServiceRoute route, CallerLimits limits, RemoteAdmissionLevel overload, RetryBudget retries, WaitingCalls waiting, CallStats stats, RouteDecisionSampler decisions, ClientStreams streams) {
+    this(operation, fields, groups, key, codec, route, limits, overload, retries, waiting, stats, decisions, streams, null);
+  }
+
+  /** Returns the contract's operation. Must not be called for an external service. */
+  public Operation<C> operation() {
+    return requireNonNull(contractOperation);
+  }
+
+  /** Returns the operation's codec. Must not be called for an external service. */
+  public OperationCodec<C> codec() {
+    return requireNonNull(operationCodec);
+  }
 
   /** Returns {@code service/operation}, as used in span names. */
   public String path() {

@@ -266,7 +266,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
     call.target.streams().runner().discard((Source<?, NotUsed>) stream);
   }
 
-  private static <C> void cancel(Call<C> call) {
+  static <C> void cancel(Call<C> call) {
     call.fail(FailureCode.CANCELLED, Started.MAYBE, "The caller canceled the call.", null);
     @Nullable CallAttempt<C> attempt = call.current;
     if (attempt != null) {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.config;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,11 @@ final class ExternalKeys {
   private static final Duration MIN_DURATION = Duration.ofMillis(10);
   private static final long GIB = 1L << 30;
 
+  private static final TextRule HEALTH_CHECK =
+      TextRule.of(
+          "none, tcp, grpc, \"grpc:<service>\" or an HTTP path such as \"/health\"",
+          "none|tcp|grpc(:[A-Za-z0-9._]{1,127})?|/[!-~]{0,255}");
+
   private ExternalKeys() {}
 
   static void check(StrictConfig external) {
@@ -25,6 +32,7 @@ final class ExternalKeys {
   private static void checkService(StrictConfig service, boolean isDefault) {
     checkStrings(service, isDefault);
     checkDurations(service, isDefault);
+    checkEndpoints(service, isDefault);
     checkInteger(service, isDefault, "port", 0, 65_535);
     checkInteger(service, isDefault, "max-attempts", 1, 10);
     checkInteger(service, isDefault, "max-in-flight", 1, 1_000_000);
@@ -33,7 +41,47 @@ final class ExternalKeys {
     }
   }
 
+  private static void checkEndpoints(StrictConfig service, boolean isDefault) {
+    if (!shouldValidate(service, isDefault, "endpoints")) {
+      return;
+    }
+    List<StrictConfig> endpoints = service.sections("endpoints");
+    if (!endpoints.isEmpty() && isDefault) {
+      service.reject(
+          "endpoints",
+          "a list of endpoints cannot be the default for all services",
+          "Move the list to the section of one service");
+    } else if (!endpoints.isEmpty() && service.has("discovery")) {
+      service.reject(
+          "discovery",
+          "discovery is not used if endpoints is set",
+          "Remove either discovery or endpoints");
+    }
+    Set<String> addresses = new HashSet<>();
+    for (StrictConfig endpoint : endpoints) {
+      String address = endpoint.string("address", TextRule.SEED);
+      if (endpoint.isValid("address") && !addresses.add(address)) {
+        endpoint.reject("address", address + " is listed twice", "Use weight to send it more calls");
+      }
+      checkInteger(endpoint, false, "weight", 0, 1000);
+      for (String key : List.of("zone", "version")) {
+        if (shouldValidate(endpoint, false, key)) {
+          endpoint.string(key, TextRule.LINE);
+        }
+      }
+      if (shouldValidate(endpoint, false, "labels")) {
+        var unused = endpoint.stringMap("labels", TextRule.LABEL, TextRule.LABEL_VALUE);
+      }
+    }
+  }
+
   private static void checkStrings(StrictConfig service, boolean isDefault) {
+    if (shouldValidate(service, isDefault, "health-check")) {
+      service.string("health-check", HEALTH_CHECK);
+    }
+    if (shouldValidate(service, isDefault, "server-name")) {
+      service.optionalString("server-name", TextRule.HOST);
+    }
     if (shouldValidate(service, isDefault, "discovery")) {
       service.string("discovery", TextRule.NAME);
     }

@@ -1,22 +1,26 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
-import io.actormesh.runtime.tracing.Tracing;
-import java.net.http.HttpRequest;
-import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.client.CallOptions;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.client.ExternalRequest;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import java.net.http.HttpRequest;
+import io.actormesh.runtime.failure.MeshFailure;
 import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
+import io.actormesh.runtime.link.http.UpstreamResponse;
 
 /**
  * An HTTP client for a service outside the mesh. It finds the service through Consul, DNS or
- * another discovery method, prefers less loaded addresses, inherits the deadline of the call being
- * served, and reports errors as mesh failures. Thread-safe; there is one client per service.
+ * another discovery method, applies the policy {@code actormesh.services.<name>}, inherits the
+ * deadline of the call being served, and reports errors as mesh failures. Thread-safe.
  *
  * <pre>{@code
  * ExternalClient billing = node.external("billing");
@@ -35,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link io.actormesh.runtime.failure.Overloaded} if this node has too many calls to the
  *       service in flight, or if the service is rejecting most calls.
  *   <li>{@link io.actormesh.runtime.failure.TooLarge} if the response body exceeds the size limit.
+ *   <li>Another {@link MeshFailure} if an access rule, a limit or an injected fault of the policy
+ *       rejects the call.
  * </ul>
  *
  * <p>A failed request is retried on another address if it was not sent, or if its method is
@@ -43,17 +49,16 @@ import org.jspecify.annotations.Nullable;
 public final class ExternalClient {
 
   private final ExternalSettings settings;
-  private final ExternalAddresses addresses;
-  private final ExternalCallContext dependencies;
-  private final ExternalLimits limits;
+  private final ExternalCalls calls;
+  private final @Nullable String owner;
+  private final Executor callbacks;
 
   ExternalClient(
-      ExternalSettings settings, ExternalAddresses addresses, ExternalCallContext dependencies) {
+      ExternalSettings settings, ExternalCalls calls, @Nullable String owner, Executor callbacks) {
     this.settings = settings;
-    this.addresses = addresses;
-    this.dependencies = dependencies;
-    this.limits =
-        new ExternalLimits(settings, dependencies.random(), dependencies.ticker().nowNanos());
+    this.calls = calls;
+    this.owner = owner;
+    this.callbacks = callbacks;
   }
 
   /** Returns the name under which the service is configured on this node. */
@@ -71,7 +76,7 @@ public final class ExternalClient {
    */
   public CompletableFuture<ExternalReply> send(
       String path, UnaryOperator<HttpRequest.Builder> request) {
-    return send(path, request, settings.deadline());
+    return start(path, request, CallOptions.DEFAULT);
   }
 
   /**
@@ -80,52 +85,73 @@ public final class ExternalClient {
    */
   public CompletableFuture<ExternalReply> send(
       String path, UnaryOperator<HttpRequest.Builder> request, Duration deadline) {
+    return start(
+        path,
+        request,
+        new CallOptions(deadline, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null));
+  }
+
+  /**
+   * Sends a request of another protocol, such as gRPC; see {@link ExternalCalls#send}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public CompletableFuture<UpstreamResponse> exchange(ExternalRequest request, CallOptions options) {
+    return calls.send(request, options, owner);
+  }
+
+  /**
+   * Returns the maximum size of a response in bytes.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public long maxReply() {
+    return settings.maxReply();
+  }
+
+  private CompletableFuture<ExternalReply> start(
+      String path, UnaryOperator<HttpRequest.Builder> customize, CallOptions options) {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException(
           "path: '" + path + "' (expected: a path that starts with /)");
     }
-    long now = dependencies.ticker().nowNanos();
-    CallContext context = AmbientContext.current();
-    Priority priority = context == null ? Priority.NORMAL : context.priority();
-    MeshFailure rejection = limits.tryAcquire(path, priority, now);
-    if (rejection != null) {
-      return CompletableFuture.failedFuture(rejection);
+    ExternalRequest request;
+    try {
+      request = new JdkRequests(path, customize, settings.maxReply(), callbacks).create();
+    } catch (RuntimeException e) {
+      String message = "Failed to build the HTTP request: " + e + ".";
+      return CompletableFuture.failedFuture(
+          MeshFailure.of(FailureDetail.of(FailureCode.NOT_SERIALIZABLE, service(), path, message)));
     }
-    ExternalCall call =
-        new ExternalCall(
-            settings,
-            addresses,
-            dependencies,
-            path,
-            request,
-            deadlineNanos(context, deadline),
-            trace(context),
-            // Retries must not multiply along a call chain. If the call being served is itself a
-            // retry, do not retry a request that may have been sent.
-            context == null || context.attempt() == 1,
-            (reply, failure) ->
-                limits.release(reply, failure, now, dependencies.ticker().nowNanos()));
-    return call.start();
+    CompletableFuture<UpstreamResponse> exchange = exchange(request, options);
+    CompletableFuture<ExternalReply> reply = exchange.newIncompleteFuture();
+    var unused =
+        exchange.whenComplete(
+            (response, failure) -> {
+              if (response == null) {
+                reply.completeExceptionally(withPath(failure, path));
+              } else {
+                reply.complete(
+                    new ExternalReply(response.status(), response.headers(), response.body().toArray()));
+              }
+            });
+    // The caller may cancel the future, or complete it with a timeout of its own.
+    var unusedAbort = reply.whenComplete((result, failure) -> exchange.cancel(true));
+    return reply;
   }
 
-  ExternalLimitsSnapshot stats() {
-    return new ExternalLimitsSnapshot(service(), limits.stats());
-  }
-
-  private long deadlineNanos(@Nullable CallContext context, Duration deadline) {
-    long latest = dependencies.ticker().nowNanos() + deadline.toNanos();
-    // Compare by subtraction, because nanosecond clock values can overflow.
-    return context != null && context.deadlineNanos() - latest < 0
-        ? context.deadlineNanos()
-        : latest;
-  }
-
-  private @Nullable TraceContext trace(@Nullable CallContext context) {
-    TraceContext current = Tracing.current();
-    if (current != null) {
-      return current;
+  /** Returns a copy of a failure whose operation is the request path instead of the method. */
+  private static Throwable withPath(Throwable failure, String path) {
+    if (!(failure instanceof MeshFailure original)) {
+      return failure;
     }
-    TraceContext parent = context == null ? null : context.trace();
-    return parent == null ? null : parent.child(dependencies.random());
+    FailureDetail detail = original.detail();
+    FailureDetail renamed =
+        new FailureDetail(detail.code(), detail.service(), path, detail.message(), detail.attempts(), detail.started(), detail.retryAfterOrNull(), detail.decisionOrNull(), detail.limitOrNull());
+    return original instanceof DeadlineExceeded expired
+        ? new DeadlineExceeded(renamed, expired.phase())
+        : MeshFailure.of(renamed);
   }
 }

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import java.net.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public final class ExternalReply {
 
   /** Returns the first value of a header. The name is case-insensitive. */
   public Optional<String> header(String name) {
-    return headers.firstValue(name);
+    return Optional.ofNullable(headers.get(name));
   }
 
   /** Returns a copy of the body. */

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.external;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.tls.ClientFiles;
@@ -26,6 +29,10 @@ import org.jetbrains.annotations.ApiStatus;
  * @param maxAttempts the maximum number of addresses that one call tries
  * @param maxInFlight the maximum number of concurrent calls
  * @param maxReply the maximum size of a response body, in bytes
+ * @param serverName the name for the {@code Host} header and for TLS, if it is configured
+ * @param healthCheck the active health check: {@code none}, {@code tcp}, {@code grpc}, {@code
+ *     grpc:<service>} or an HTTP path
+ * @param endpoints the static list of instances, which replaces discovery unless it is empty
  * @hidden
  */
 @ApiStatus.Internal
@@ -41,49 +48,28 @@ public record ExternalSettings(
     Duration deadline,
     int maxAttempts,
     int maxInFlight,
-    long maxReply) {
+    long maxReply,
+    Optional<String> serverName,
+    String healthCheck,
+    List<ExternalInstance> endpoints) {
 
   private static final String DEFAULT = "default";
 
-  /**
-   * Creates settings without a client certificate.
-   *
-   * @param authority a PEM file with the CA certificates that are trusted to sign the service's
-   *     certificate
-   */
-  public ExternalSettings(
-      String service,
-      String discovery,
-      Lookup lookup,
-      int port,
-      boolean secure,
-      Optional<Path> authority,
-      Duration lookupInterval,
-      Duration connectTimeout,
-      Duration deadline,
-      int maxAttempts,
-      int maxInFlight,
-      long maxReply) {
-    this(
-        service,
-        discovery,
-        lookup,
-        port,
-        secure,
-        ClientFiles.trusting(authority),
-        lookupInterval,
-        connectTimeout,
-        deadline,
-        maxAttempts,
-        maxInFlight,
-        maxReply);
+  /** Returns the names of the services that have a section in {@code actormesh.external}. */
+  public static Set<String> configured(Config external) {
+    Set<String> names = new TreeSet<>(external.root().keySet());
+    names.remove(DEFAULT);
+    return names;
   }
 
   /**
-   * Returns the service's host name if its addresses come from DNS A or AAAA records. Otherwise
-   * returns empty, because the lookup result provides the host names.
+   * Returns the configured server name, or the service's host name if its addresses come from DNS A
+   * or AAAA records. Otherwise returns empty, because the lookup result provides the host names.
    */
   Optional<String> hostName() {
+    if (serverName.isPresent() || !endpoints.isEmpty()) {
+      return serverName;
+    }
     return discovery.equals(DiscoveredNodes.DNS) && lookup.getPortName().isEmpty()
         ? Optional.of(lookup.serviceName())
         : Optional.empty();
@@ -120,7 +106,10 @@ public record ExternalSettings(
         config.getDuration("deadline"),
         config.getInt("max-attempts"),
         config.getInt("max-in-flight"),
-        config.getBytes("max-reply"));
+        config.getBytes("max-reply"),
+        nonEmpty(config, "server-name"),
+        config.getString("health-check"),
+        config.getConfigList("endpoints").stream().map(ExternalInstance::read).toList());
   }
 
   private static String discovery(String method) {

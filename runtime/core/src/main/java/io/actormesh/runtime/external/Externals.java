@@ -1,66 +1,79 @@
 package io.actormesh.runtime.external;
 
-import com.typesafe.config.Config;
-import io.actormesh.membership.tls.ReloadingHttpClient;
-import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
-import java.net.http.HttpClient;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.discovery.Discovery;
-import org.apache.pekko.discovery.ServiceDiscovery;
 import org.jetbrains.annotations.ApiStatus;
-import scala.concurrent.ExecutionContextExecutor;
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import com.typesafe.config.Config;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.policy.ExternalDefaults;
+import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.router.cluster.ExternalRoute;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.runtime.link.http.UpstreamTls;
 
 /**
- * Creates the clients of external services on first use.
+ * The external services of a node. A configured service is discovered from startup, and any other
+ * from its first use. Thread-safe.
  *
  * @hidden
  */
 @ApiStatus.Internal
-public final class Externals {
+public final class Externals implements AutoCloseable {
 
-  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Logger LOG = LoggerFactory.getLogger(Externals.class);
 
-  private final ActorSystem<?> system;
+  private record Service(
+      ExternalSettings settings,
+      ExternalCalls calls,
+      ExternalEndpoints endpoints,
+      DiscoveryPoller discovery,
+      @Nullable UpstreamTls tls) {}
+
+  private record ClientKey(String service, @Nullable String owner) {}
+
   private final Config external;
-  private final Ticker ticker;
-  private final RandomGenerator random;
-  private final Executor callbacks;
-  private final ExecutionContextExecutor internalDispatcher;
-  private final Map<String, ExternalClient> clients = new ConcurrentHashMap<>();
-  private final List<ReloadingHttpClient> httpClients = new CopyOnWriteArrayList<>();
+  private final ExternalEnvironment environment;
+  private final InstanceSources sources;
+  private final Executor blocking;
+  private final Map<String, Service> services = new ConcurrentHashMap<>();
+  private final Map<ClientKey, ExternalClient> clients = new ConcurrentHashMap<>();
+  private final Map<String, String> startFailures = new ConcurrentHashMap<>();
 
   /**
-   * Creates a factory for the clients of external services.
+   * Creates the services without starting any of them.
    *
    * @param external the {@code actormesh.external} section
-   * @param callbacks the executor on which reply futures are completed
    */
-  public Externals(
-      ActorSystem<?> system,
-      Config external,
-      Ticker ticker,
-      RandomGenerator random,
-      Executor callbacks) {
-    this.system = system;
+  public Externals(ActorSystem<?> system, Config external, ExternalEnvironment environment) {
     this.external = external;
-    this.ticker = ticker;
-    this.random = random;
-    this.callbacks = callbacks;
-    this.internalDispatcher =
-        system
-            .dispatchers()
-            .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    this.environment = environment;
+    this.sources = new InstanceSources(system);
+    this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+  }
+
+  /**
+   * Starts the discovery of the configured services. A service that cannot start is reported in
+   * {@link #warnings}, and does not affect the rest of the node.
+   */
+  public void start() {
+    for (String name : ExternalSettings.configured(external)) {
+      try {
+        var unused = service(name);
+      } catch (RuntimeException e) {
+        String warning = "Failed to set up the external service " + name + ": " + e.getMessage();
+        startFailures.put(name, warning);
+        LOG.warn("{}", warning);
+      }
+    }
   }
 
   /**
@@ -69,7 +82,31 @@ public final class Externals {
    * @throws io.actormesh.membership.MembershipException if the service's CA file cannot be loaded
    */
   public ExternalClient client(String service) {
-    return clients.computeIfAbsent(service, this::createClient);
+    return client(service, null);
+  }
+
+  /**
+   * Returns the client through which a hosted service calls an external service.
+   *
+   * @param owner the name of the calling service, or null if the node is the caller
+   */
+  public ExternalClient client(String service, @Nullable String owner) {
+    return clients.computeIfAbsent(
+        new ClientKey(service, owner),
+        key -> {
+          Service started = service(service);
+          return new ExternalClient(started.settings(), started.calls(), owner, environment.callbacks());
+        });
+  }
+
+  /**
+   * Returns the sender of a service's requests. Pass only configured names or names from the
+   * application's code, because every name is retained.
+   *
+   * @throws io.actormesh.membership.MembershipException if the service's CA file cannot be loaded
+   */
+  public ExternalCalls calls(String service) {
+    return service(service).calls();
   }
 
   /**
@@ -77,76 +114,53 @@ public final class Externals {
    * before the JDK's HTTP client is first used in this process.
    */
   public static void allowHostHeader() {
-    var unused = HostHeader.CAN_OVERRIDE;
+    HostHeader.allow();
   }
 
-  /** Returns the limit statistics of each external service that has a client. */
-  public List<ExternalLimitsSnapshot> stats() {
-    return clients.values().stream().map(ExternalClient::stats).toList();
-  }
-
-  /** Returns the current warnings about the clients' certificates, one sentence each. */
+  /** Returns the current warnings about lookups and certificates, one sentence each. */
   public List<String> warnings() {
-    return httpClients.stream().flatMap(client -> client.warnings().stream()).toList();
+    List<String> warnings = new ArrayList<>(startFailures.values());
+    for (Service service : services.values()) {
+      service.discovery().warning().ifPresent(warnings::add);
+      if (service.tls() != null) {
+        warnings.addAll(service.tls().warnings());
+      }
+    }
+    return warnings;
   }
 
-  private ExternalClient createClient(String service) {
-    ExternalSettings settings = ExternalSettings.of(external, service);
-    ExternalAddresses addresses =
-        new ExternalAddresses(addressSource(settings), settings.lookupInterval(), ticker, random);
-    ExternalCallContext context =
-        new ExternalCallContext(
-            createHttpClient(settings)::get,
-            ticker,
-            random,
-            callbacks,
-            system.scheduler(),
-            internalDispatcher);
-    return new ExternalClient(settings, addresses, context);
+  /** Stops all lookups and health checks. Calls in flight are not affected. */
+  @Override
+  public void close() {
+    for (Service service : services.values()) {
+      service.discovery().close();
+      service.endpoints().close();
+    }
   }
 
-  private ReloadingHttpClient createHttpClient(ExternalSettings settings) {
-    ReloadingHttpClient client =
-        ReloadingHttpClient.of(
-            "actormesh.external." + settings.service(),
-            settings.tls(),
-            () -> builder(settings),
-            system.dispatchers().lookup(DispatcherSelector.blocking()));
-    httpClients.add(client);
-    return client;
+  private Service service(String name) {
+    Service existing = services.get(name);
+    return existing == null ? services.computeIfAbsent(name, this::create) : existing;
   }
 
-  private HttpClient.Builder builder(ExternalSettings settings) {
-    HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .connectTimeout(settings.connectTimeout())
-            .executor(internalDispatcher);
-    // Cleartext connections use HTTP/1.1, because every connection would otherwise attempt an h2c
-    // upgrade, which many servers do not support.
-    return settings.secure() ? builder : builder.version(HttpClient.Version.HTTP_1_1);
-  }
-
-  private Supplier<CompletionStage<List<String>>> addressSource(ExternalSettings settings) {
-    ServiceDiscovery discovery = Discovery.get(system).loadServiceDiscovery(settings.discovery());
-    return () ->
-        discovery
-            .lookup(settings.lookup(), LOOKUP_TIMEOUT)
-            .thenApply(
-                resolved ->
-                    resolved.getAddresses().stream()
-                        .map(target -> authority(settings, target))
-                        .toList());
-  }
-
-  private static String authority(
-      ExternalSettings settings, ServiceDiscovery.ResolvedTarget target) {
-    // With TLS, connect by host name, which is needed to verify the certificate. Otherwise connect
-    // by IP address, which saves a DNS lookup and distinguishes servers that share a name.
-    String host =
-        settings.secure()
-            ? settings.hostName().orElse(target.host())
-            : target.getAddress().map(address -> address.getHostAddress()).orElse(target.host());
-    int port = target.getPort().map(Integer.class::cast).orElse(settings.port());
-    return (host.contains(":") ? '[' + host + ']' : host) + ':' + port;
+  private Service create(String name) {
+    ExternalSettings settings = ExternalSettings.of(external, name);
+    UpstreamTls tls = settings.secure() ? UpstreamTls.load("actormesh.external." + name, settings.tls(), blocking) : null;
+    InstanceSource source = sources.of(settings);
+    ConfiguredPolicies policies = environment.policies();
+    PublishedPolicy policy =
+        policies.ofExternal(
+            name, new ExternalDefaults(settings.deadline(), settings.maxAttempts(), settings.maxInFlight()));
+    ExternalRoute route =
+        environment.endpoints().addExternal(name, () -> policy.current().route(policies.groups()));
+    ExternalEndpoints endpoints = new ExternalEndpoints(settings, tls, policy, route, environment);
+    DiscoveryPoller discovery =
+        new DiscoveryPoller(
+            settings, source, endpoints::update, external.root().containsKey(name), environment.ticker(), environment.timer());
+    ExternalCalls calls =
+        environment.clients().addExternal(new ExternalDestination(route.route(), policy, discovery, environment.gate()));
+    discovery.start();
+    startFailures.remove(name);
+    return new Service(settings, calls, endpoints, discovery, tls);
   }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.policy;
 
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
@@ -37,6 +39,7 @@ public final class ConfiguredPolicies implements Policies {
   private final PolicyConfig base;
 
   private final Map<String, KnownService> entries = new ConcurrentHashMap<>();
+  private final Map<String, KnownService> externals = new ConcurrentHashMap<>();
   private volatile PolicyConfig config;
   private volatile Consumer<String> listener = service -> {};
   private volatile Set<String> headers;
@@ -79,6 +82,19 @@ public final class ConfiguredPolicies implements Policies {
   @Override
   public PublishedPolicy of(String service) {
     return entry(service).holder();
+  }
+
+  /**
+   * Returns the policy of an external service. If this node has a contract with the same name, the
+   * section in {@code actormesh.services} belongs to the contract and does not apply.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public synchronized PublishedPolicy ofExternal(String service, ExternalDefaults defaults) {
+    Function<PolicyConfig, ResolvedPolicy> resolver =
+        current -> current.resolveExternal(service, defaults, !serves(service));
+    return externals.computeIfAbsent(service, name -> new KnownService(resolver, config)).holder();
   }
 
   /**
@@ -166,6 +182,7 @@ public final class ConfiguredPolicies implements Policies {
     }
     findings.throwIfAny();
     entry(service).holder().publish(policy);
+    displayedEntry(service).holder().publish(policy);
     onPolicyChanged(service);
   }
 
@@ -234,7 +251,7 @@ public final class ConfiguredPolicies implements Policies {
 
   private void apply(PolicyConfig next) {
     config = next;
-    entries.forEach(
+    forEachEntry(
         (service, entry) -> {
           if (entry.resolve(next)) {
             onPolicyChanged(service);
@@ -254,7 +271,7 @@ public final class ConfiguredPolicies implements Policies {
     PolicyConfig next = readAndValidate(sections, findings);
     Map<String, Prospect> changed = new TreeMap<>();
     if (findings.errors().isEmpty()) {
-      entries.forEach(
+      forEachEntry(
           (service, entry) -> {
             ResolvedPolicy resolved = entry.preview(next);
             if (!resolved.policy().equals(entry.current())) {
@@ -328,13 +345,13 @@ public final class ConfiguredPolicies implements Policies {
    */
   @ApiStatus.Internal
   public Prospect present(String service) {
-    KnownService entry = entry(service);
+    KnownService entry = displayedEntry(service);
     return new Prospect(entry.current(), entry.effective(), entry.idempotentOperations());
   }
 
   /** Returns the effective policy of a service with the origin of each value. */
   public EffectivePolicy effective(String service) {
-    return entry(service).effective();
+    return displayedEntry(service).effective();
   }
 
   /** Returns whether this node hosts a service or exposes it over HTTP. */
@@ -349,6 +366,7 @@ public final class ConfiguredPolicies implements Policies {
   public Set<String> services() {
     Set<String> services = new TreeSet<>(config.services());
     services.addAll(entries.keySet());
+    services.addAll(externals.keySet());
     return services;
   }
 
@@ -358,6 +376,17 @@ public final class ConfiguredPolicies implements Policies {
    */
   public List<Finding> unknownServices(Set<String> known) {
     return config.unknownServices(known);
+  }
+
+  private void forEachEntry(BiConsumer<String, KnownService> action) {
+    entries.forEach(action);
+    externals.forEach(action);
+  }
+
+  /** Returns the entry that the section with a service's name applies to. */
+  private KnownService displayedEntry(String service) {
+    KnownService external = externals.get(service);
+    return external == null || serves(service) ? entry(service) : external;
   }
 
   private KnownService entry(String service) {

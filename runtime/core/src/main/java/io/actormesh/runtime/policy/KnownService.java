@@ -1,5 +1,7 @@
 package io.actormesh.runtime.policy;
 
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,15 @@ final class KnownService {
   private Map<String, OperationDefaults> contract = Map.of();
   private Predicate<String> fields = path -> true;
   private Set<String> routes = Set.of();
+
+  /** Resolves the policy of an external service, or null for a mesh service. */
+  private @Nullable Function<PolicyConfig, ResolvedPolicy> externalResolver;
+
+  /** Creates the entry of an external service, which has no contract. */
+  KnownService(Function<PolicyConfig, ResolvedPolicy> externalResolver, PolicyConfig config) {
+    this(externalResolver.apply(config));
+    this.externalResolver = externalResolver;
+  }
 
   KnownService(ResolvedPolicy resolved) {
     this.resolved = resolved;
@@ -70,7 +81,7 @@ final class KnownService {
 
   /** Returns the policy that a configuration would produce, without applying it. */
   ResolvedPolicy preview(PolicyConfig config) {
-    return config.resolve(resolved.service(), contract);
+    return externalResolver == null ? config.resolve(resolved.service(), contract) : externalResolver.apply(config);
   }
 
   /**

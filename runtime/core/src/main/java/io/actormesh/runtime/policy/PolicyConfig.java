@@ -98,6 +98,16 @@ final class PolicyConfig {
     return layers(service).resolve(service, defaults, contract);
   }
 
+  /**
+   * Resolves the policy of an external service.
+   *
+   * @param ownsSection whether the section with the service's name applies
+   */
+  ResolvedPolicy resolveExternal(String service, ExternalDefaults external, boolean ownsSection) {
+    ServiceLayers layers = ownsSection ? layers(service) : ServiceLayers.none();
+    return layers.resolve(service, external.layer(service).withFallback(defaults), Map.of());
+  }
+
   List<Finding> unknownOperations(String service, Set<String> known) {
     List<Finding> unknown = new ArrayList<>();
     if (service.equals(DEFAULT)) {

@@ -50,6 +50,13 @@ final class SettingsLayer {
     return new SettingsLayer(values);
   }
 
+  /** Creates a layer at the contract's level with values that have already been validated. */
+  static SettingsLayer declared(Map<PolicyKey<?, ?>, Object> declared, String origin) {
+    Map<PolicyKey<?, ?>, Sourced> values = new HashMap<>();
+    declared.forEach((key, value) -> values.put(key, new Sourced(value, Level.CONTRACT, origin)));
+    return new SettingsLayer(values);
+  }
+
   private static <T> void put(
       Map<PolicyKey<?, ?>, Sourced> values, PolicyKey<?, T> key, Object value) {
     values.put(key, new Sourced(value, Level.CONTRACT, "contract"));

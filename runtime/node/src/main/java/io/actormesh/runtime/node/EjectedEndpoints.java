@@ -50,7 +50,7 @@ final class EjectedEndpoints {
     List<OutlierSnapshot> stats = new ArrayList<>();
     services.forEach(
         (service, outliers) -> {
-          ServiceRoute route = endpoints.route(service);
+          ServiceRoute route = endpoints.displayedRoute(service);
           List<Endpoint> all = route.endpoints().endpoints();
           int ejected =
               (int) all.stream().filter(endpoint -> endpoint.ejection().ejected()).count();

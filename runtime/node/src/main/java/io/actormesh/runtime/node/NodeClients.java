@@ -47,7 +47,7 @@ public record NodeClients(
 
     @Override
     public ExternalClient external(String name) {
-      return node.externals().client(name);
+      return node.externals().client(name, service);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeDescriptor;
@@ -52,7 +54,8 @@ final class NodeMeshView implements MeshView {
 
   @Override
   public List<ServiceSummary> services() {
-    return node.directory().names().stream().sorted().map(this::summary).toList();
+    return Stream.concat(node.directory().names().stream(), node.endpoints().externalServices().stream())
+        .distinct().sorted().map(this::summary).toList();
   }
 
   @Override
@@ -120,7 +123,8 @@ final class NodeMeshView implements MeshView {
     if (service(service).isEmpty()) {
       return Optional.empty();
     }
-    ServicePolicy policy = node.plan().policies().of(service).current();
+    ExternalCalls external = node.endpoints().isExternal(service) ? node.externals().calls(service) : null;
+    ServicePolicy policy = external == null ? node.plan().policies().of(service).current() : external.policy();
     HypotheticalCall call =
         new HypotheticalCall(
             node.ticker().nowNanos(), attributes, node.groups(), policy.balance().key());
@@ -128,21 +132,21 @@ final class NodeMeshView implements MeshView {
         CallExplanation.of(
                 service,
                 call.operation(),
-                node.endpoints().route(service).explain(call),
-                policy.operation(call.operation()),
-                node.clients().retriesLeft(service))
+                node.endpoints().displayedRoute(service).explain(call),
+                external == null ? policy.operation(call.operation()) : ExternalCalls.operationPolicy(policy, call.operation(), UpstreamRequest.isIdempotent(call.operation())),
+                external == null ? node.clients().retriesLeft(service) : external.retriesLeft())
             .toMap());
   }
 
   private List<Endpoint> endpoints(String service) {
     // Looking up the route of an unknown service would create a permanent entry for that name.
     return isRegistered(service)
-        ? node.endpoints().route(service).endpoints().endpoints()
+        ? node.endpoints().displayedRoute(service).endpoints().endpoints()
         : List.of();
   }
 
   private boolean isRegistered(String service) {
-    return node.membership().registry().snapshot().services().contains(service);
+    return node.membership().registry().snapshot().services().contains(service) || node.endpoints().isExternal(service);
   }
 
   private ServiceSummary summary(String service) {
@@ -153,7 +157,7 @@ final class NodeMeshView implements MeshView {
   }
 
   private boolean isInPanicMode(String service) {
-    return node.endpoints().route(service).isInPanicMode(node.ticker().nowNanos());
+    return node.endpoints().displayedRoute(service).isInPanicMode(node.ticker().nowNanos());
   }
 
   /**
@@ -203,7 +207,7 @@ final class NodeMeshView implements MeshView {
     Explanation explanation = explanations.explain(endpoint, service);
     return new EndpointView(
         label,
-        label.substring(0, label.lastIndexOf('/')),
+        label.contains("/") ? label.substring(0, label.lastIndexOf('/')) : label,
         endpoint.id().instance(),
         endpoint.info().zone(),
         endpoint.info().version(),
@@ -218,7 +222,7 @@ final class NodeMeshView implements MeshView {
 
   @Override
   public boolean injectsFaults(String service) {
-    return !node.plan().policies().of(service).current().traffic().faults().isEmpty();
+    return !node.plan().policies().present(service).policy().traffic().faults().isEmpty();
   }
 
   @Override

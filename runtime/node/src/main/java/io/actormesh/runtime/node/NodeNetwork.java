@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeNetwork {
 
   private final NodeSystem node;
+  private final AccessGate accessGate;
   private final Host host;
   private final NettyLinkTransport transport;
   private final Membership membership;
@@ -61,7 +62,8 @@ final class NodeNetwork {
     // treated as empty.
     AtomicReference<@Nullable Membership> membershipRef = new AtomicReference<>();
     Supplier<Optional<Membership>> members = () -> Optional.ofNullable(membershipRef.get());
-    this.host = started.add("host", host(plan, node, members), Host::close);
+    this.accessGate = accessGate(plan, node, members);
+    this.host = started.add("host", host(plan, node, accessGate), Host::close);
     LinkMetrics linkMetrics = new LinkMetrics(node.metrics());
     LinkEvents events = new LinkEvents(linkMetrics);
     this.transport =
@@ -118,8 +120,7 @@ final class NodeNetwork {
             NodeSystem.clock());
   }
 
-  private static Host host(
-      NodePlan plan, NodeSystem node, Supplier<Optional<Membership>> membership) {
+  private static Host host(NodePlan plan, NodeSystem node, AccessGate accessGate) {
     return new Host(
         node.actors(),
         node.ticker(),
@@ -131,7 +132,7 @@ final class NodeNetwork {
             node.config().subscribeTimeout(),
             plan.settings().drain().streamTimeout()),
         name -> codec(name, node.references()),
-        accessGate(plan, node, membership),
+        accessGate,
         node.telemetry().tracing());
   }
 
@@ -212,6 +213,10 @@ final class NodeNetwork {
                 new MeshMember(
                     node.name(), node.id().address(), !snapshot.unreachable().contains(node.id())))
         .toList();
+  }
+
+  AccessGate accessGate() {
+    return accessGate;
   }
 
   Host host() {

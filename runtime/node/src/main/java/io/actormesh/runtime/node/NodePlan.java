@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.external.ExternalSettings;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
@@ -103,7 +104,9 @@ public record NodePlan(
     contracts.values().forEach(contract -> KeyFindings.check(contract, policies, findings));
     declared.forEach(hosting -> KeyFindings.checkKeyed(hosting, findings));
     AccessFindings.check(settings.profile(), names(declared), policies, findings);
-    findings.addAll(policies.unknownServices(contracts.keySet()));
+    Set<String> known = new TreeSet<>(contracts.keySet());
+    known.addAll(ExternalSettings.configured(application.getConfig("actormesh.external")));
+    findings.addAll(policies.unknownServices(known));
     findings.addAll(SettingsCheck.checkDiscovery(settings, application));
     findings.addAll(SettingsCheck.checkHostedServices(settings, names(declared)));
     findings.addAll(ServicePublication.check(settings, application, exposed));

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.external.ExternalEnvironment;
+import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -62,13 +65,8 @@ final class NodeServices {
                     node.loops().all(),
                     List.of(node.callbacks().executor(), clients.completions()))),
             NodeServices::stopVitals);
-    this.externals =
-        new Externals(
-            node.actors(),
-            plan.application().getConfig("actormesh.external"),
-            node.ticker(),
-            node.random(),
-            node.callbacks().executor());
+    this.externals = started.add("external services", externals(plan, node, network, clients), Externals::close);
+    externals.start();
     NodeReminders reminders = new NodeReminders(node.actors(), plan, NodeSystem.clock());
     this.entities =
         service ->
@@ -112,6 +110,23 @@ final class NodeServices {
             keyed,
             health,
             state::isLeaving);
+  }
+
+  private static Externals externals(NodePlan plan, NodeSystem node, NodeNetwork network, Clients clients) {
+    Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
+    return new Externals(
+        node.actors(),
+        plan.application().getConfig("actormesh.external"),
+        new ExternalEnvironment(
+            node.loops(),
+            new HttpTransport(node.loops(), node.ticker(), blocking),
+            node.ticker(),
+            node::schedule,
+            node.callbacks().executor(),
+            clients,
+            network.endpoints(),
+            plan.policies(),
+            network.accessGate()));
   }
 
   private static CompletionStage<Done> stopVitals(NodeVitals vitals) {

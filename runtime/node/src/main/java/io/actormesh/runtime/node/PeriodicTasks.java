@@ -44,7 +44,9 @@ final class PeriodicTasks {
   }
 
   private boolean endpointExists(String service, String label) {
-    return node.endpoints().route(service).endpoints().endpoints().stream()
+    return node.endpoints().routes().stream()
+        .filter(route -> route.service().equals(service))
+        .flatMap(route -> route.endpoints().endpoints().stream())
         .anyMatch(endpoint -> endpoint.label().equals(label));
   }
 }

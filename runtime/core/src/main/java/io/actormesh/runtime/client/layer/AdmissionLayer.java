@@ -1,5 +1,9 @@
 package io.actormesh.runtime.client.layer;
 
+import io.actormesh.runtime.client.ExternalTarget;
+import io.actormesh.runtime.client.limit.ExternalThrottle;
+import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.limit.CallerBytes;
@@ -22,6 +26,10 @@ final class AdmissionLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer onward) {
+    ExternalTarget external = call.target.external();
+    if (external != null && rejectIfDenied(call, external)) {
+      return;
+    }
     Refused rejection = call.target.limits().tryAcquire(call);
     if (rejection == null) {
       onward.forward(call);
@@ -30,6 +38,15 @@ final class AdmissionLayer implements CallLayer {
           call.detail(code(rejection), Started.NO, message(rejection), rejection.retryAfter());
       call.fail(MeshFailure.of(detail.by(limit(rejection))));
     }
+  }
+
+  /** Applies the access rules of an external service, which has no host that could apply them. */
+  private static boolean rejectIfDenied(Call<?> call, ExternalTarget external) {
+    Refusal denial = external.access().externalRefusal(call.service.access(), call.caller, call.identity);
+    if (denial != null) {
+      call.fail(FailureCode.FORBIDDEN, Started.NO, denial.detail(), null);
+    }
+    return denial != null;
   }
 
   private static LimitReached limit(Refused rejection) {
@@ -62,7 +79,9 @@ final class AdmissionLayer implements CallLayer {
               + ").";
       case CALLER_IN_FLIGHT ->
           "Concurrency limit of " + rejection.value() + " exceeded (" + rejection.limit() + ").";
-      case OVERLOAD -> "The service is overloaded, so the call was rejected before it was sent.";
+      case OVERLOAD -> rejection.limit().equals(ExternalThrottle.NAME)
+          ? "The service is rejecting most calls, so only " + rejection.value() + "% of calls are sent (" + rejection.limit() + ")."
+          : "The service is overloaded, so the call was rejected before it was sent.";
     };
   }
 

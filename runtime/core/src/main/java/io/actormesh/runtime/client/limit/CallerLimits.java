@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client.limit;
 
+import java.util.random.RandomGenerator;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
@@ -33,6 +34,7 @@ public final class CallerLimits {
 
   private static final String IN_FLIGHT = "throttle.caller-in-flight";
 
+  private static final String EXTERNAL_IN_FLIGHT = "external.max-in-flight";
   private static final String OVERLOAD = "overload";
 
   private static final String RATE = "throttle.rate";
@@ -42,7 +44,11 @@ public final class CallerLimits {
   private final List<RemoteAdmissionLevel> overloads = new CopyOnWriteArrayList<>();
   private final LimitStats overloadStats = new LimitStats(OVERLOAD);
   private final ConcurrencyLimiter inFlight;
-  private final LimitStats inFlightStats = new LimitStats(IN_FLIGHT);
+  private final LimitStats inFlightStats;
+
+  /** The adaptive throttle of an external service, or null for a mesh service. */
+  private final @Nullable ExternalThrottle externalThrottle;
+
   private final CallerRate rate;
   private final LimitStats rateStats = new LimitStats(RATE);
   private final CallerRate byteRate;
@@ -57,12 +63,24 @@ public final class CallerLimits {
   private int sublevelSequence;
 
   public CallerLimits(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker) {
+    this(throttle, quotas, ticker, null);
+  }
+
+  /** Creates the limits of an external service. */
+  public static CallerLimits ofExternal(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, RandomGenerator random) {
+    return new CallerLimits(throttle, quotas, ticker, new ExternalThrottle(random, ticker.nowNanos()));
+  }
+
+  private CallerLimits(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, @Nullable ExternalThrottle externalThrottle) {
+    this.externalThrottle = externalThrottle;
+    String inFlightName = externalThrottle == null ? IN_FLIGHT : EXTERNAL_IN_FLIGHT;
+    this.inFlightStats = new LimitStats(inFlightName);
     this.throttle = throttle;
     this.ticker = ticker;
     long nowNanos = ticker.nowNanos();
     this.quotas = quotas;
     inFlight =
-        new ConcurrencyLimiter(IN_FLIGHT, new FixedLimit(() -> throttle.get().callerInFlight()));
+        new ConcurrencyLimiter(inFlightName, new FixedLimit(() -> throttle.get().callerInFlight()));
     rate =
         new CallerRate(RATE, () -> throttle.get().rate(), () -> throttle.get().burst(), nowNanos);
     namedLimits = new CallLimiter(CallLimit.At.CALLER, nowNanos);
@@ -84,6 +102,20 @@ public final class CallerLimits {
    * must be called when it completes. Otherwise returns the rejection.
    */
   public @Nullable Refused tryAcquire(Call<?> call) {
+    if (externalThrottle == null || !ExternalThrottle.appliesTo(call)) {
+      return acquirePolicyLimits(call);
+    }
+    Refused rejection = externalThrottle.tryAcquire(call.priority, call.startedNanos);
+    if (rejection == null) {
+      rejection = acquirePolicyLimits(call);
+      if (rejection != null) {
+        externalThrottle.release(Outcome.UNUSED, call.startedNanos, call.startedNanos);
+      }
+    }
+    return rejection;
+  }
+
+  private @Nullable Refused acquirePolicyLimits(Call<?> call) {
     long now = call.startedNanos;
     RemoteAdmissionLevel overload = call.target.overload();
     if (overload.cut(now) > 0
@@ -163,6 +195,9 @@ public final class CallerLimits {
   public void release(Call<?> call, long nowNanos) {
     inFlight.release(Work.ONE, Outcome.SUCCESS, call.startedNanos, nowNanos);
     namedLimits.leave(call, call.service.throttle().limits(), Outcome.SUCCESS, nowNanos);
+    if (externalThrottle != null && ExternalThrottle.appliesTo(call)) {
+      externalThrottle.release(ExternalThrottle.outcomeOf(call), call.startedNanos, nowNanos);
+    }
   }
 
   /**
@@ -191,13 +226,23 @@ public final class CallerLimits {
     return quotas.quotaStats();
   }
 
+  /** Returns the statistics of the limits that only an external service has. */
+  public List<LimitSnapshot> externalStats() {
+    return externalThrottle == null ? List.of() : List.of(inFlightSnapshot(), externalThrottle.snapshot());
+  }
+
+  private LimitSnapshot inFlightSnapshot() {
+    return inFlightStats.snapshot(inFlight.limit(), inFlight.inFlight());
+  }
+
   List<LimitSnapshot> limitStats(long nowNanos) {
     int cut = overloads.stream().mapToInt(each -> each.cut(nowNanos)).max().orElse(0);
     Throttle settings = throttle.get();
     return Stream.of(
+            externalThrottle == null
+                ? Stream.of(overloadStats.snapshot(cut, 0), inFlightSnapshot())
+                : Stream.<LimitSnapshot>empty(),
             Stream.of(
-                overloadStats.snapshot(cut, 0),
-                inFlightStats.snapshot(inFlight.limit(), inFlight.inFlight()),
                 rateStats.snapshot(settings.rate(), 0),
                 byteStats.snapshot(settings.byteRate(), 0)),
             namedLimits.stats(settings.limits()),

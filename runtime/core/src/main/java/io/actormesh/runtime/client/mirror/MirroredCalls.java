@@ -50,13 +50,15 @@ public final class MirroredCalls {
    */
   public boolean canMirror(Call<?> call) {
     Outcome outcome = call.outcome();
+    Object reply = outcome == null ? null : outcome.reply();
+    if (reply == null || !call.policy.idempotent() || call.baggage.get(MirrorRule.HEADER) != null) {
+      return false;
+    }
+    if (call.external != null) {
+      return call.external.canMirror(reply);
+    }
     Operation<?> operation = call.target.operation();
-    return call.policy.idempotent()
-        && outcome != null
-        && outcome.reply() != null
-        && !operation.streamsReply()
-        && !operation.streamsArgument()
-        && call.baggage.get(MirrorRule.HEADER) == null;
+    return !operation.streamsReply() && !operation.streamsArgument();
   }
 
   /** Mirrors the call, unless the maximum number of mirrored calls is already in flight. */
@@ -88,7 +90,7 @@ public final class MirroredCalls {
           new Call<>(
               path,
               call.target,
-              call.message,
+              mirroredMessage(call),
               terms,
               (mirrored, outcome) ->
                   executeOrDrop(
@@ -101,6 +103,11 @@ public final class MirroredCalls {
       serviceStats.recordFailure(
           summarize(call, "", rule), "failed to send the mirrored call: " + e);
     }
+  }
+
+  @SuppressWarnings("unchecked") // The message of a call to an external service is its exchange.
+  private static <C> C mirroredMessage(Call<C> call) {
+    return call.external == null ? call.message : (C) call.external.mirroredCopy();
   }
 
   private CallSettings mirroredCallSettings(Call<?> call, MirrorRule rule) {

@@ -1,0 +1,206 @@
+package io.actormesh.runtime.client;
+
+import org.jetbrains.annotations.ApiStatus;
+import io.actormesh.runtime.client.layer.CallPath;
+import io.actormesh.runtime.client.diagnostics.CallStats;
+import io.actormesh.runtime.client.limit.CallerBytes;
+import io.actormesh.runtime.client.limit.CallerLimits;
+import io.actormesh.runtime.client.quota.CallerQuotas;
+import java.util.concurrent.ConcurrentHashMap;
+import io.actormesh.runtime.client.waiting.DiscoveryWait;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.policy.OperationPolicy;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.throttle.RemoteAdmissionLevel;
+import io.actormesh.router.resilience.RetryBudget;
+import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
+import io.actormesh.runtime.client.limit.ServiceBulkhead;
+import io.actormesh.runtime.policy.ServicePolicy;
+import java.util.function.Supplier;
+import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.actormesh.runtime.client.waiting.WaitingCalls;
+
+/**
+ * Sends requests to one external service through the node's {@link CallPath}. Thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class ExternalCalls {
+
+  /**
+   * The maximum number of operations with their own metrics. The clients of an ingress choose the
+   * names, so further operations are counted together as {@link #OTHER}.
+   */
+  private static final int MAX_OPERATIONS = 256;
+
+  private static final String OTHER = "other";
+
+  private final ExternalDestination destination;
+  private final ClientEnvironment environment;
+  private final CallPath path;
+  private final Completions completions;
+  private final CallSettingsResolver resolver;
+  private final ServiceBulkhead bulkhead;
+  private final RemoteAdmissionLevel overload = new RemoteAdmissionLevel();
+  private final Map<String, OperationTarget<ExternalExchange>> targets = new ConcurrentHashMap<>();
+
+  ExternalCalls(
+      ExternalDestination destination,
+      ClientEnvironment environment,
+      CallPath path,
+      Completions completions) {
+    this.destination = destination;
+    this.environment = environment;
+    this.path = path;
+    this.completions = completions;
+    this.resolver = new CallSettingsResolver(environment);
+    ClientEnvironment.Node node = environment.node();
+    Supplier<ServicePolicy.Throttle> throttle = () -> destination.policy().current().throttle();
+    CallerQuotas quotas = new CallerQuotas(service(), environment.routing().quotas(), throttle);
+    DiscoveryWait wait = new DiscoveryWait(destination.discovery(), throttle);
+    this.bulkhead =
+        new ServiceBulkhead(
+            CallerLimits.ofExternal(throttle, quotas, node.ticker(), node.random()),
+            new RetryBudget(node.ticker().nowNanos()),
+            new WaitingCalls(destination.route(), wait, wait, node.ticker(), node.timer()));
+  }
+
+  public String service() {
+    return destination.route().service();
+  }
+
+  /** Returns the service's current policy. */
+  public ServicePolicy policy() {
+    return destination.policy().current();
+  }
+
+  /**
+   * Sends a request. The future completes with any response, regardless of its status, or fails
+   * with a {@link MeshFailure}. The deadline applies until the response is delivered; the receiver
+   * of a streamed body must subscribe to it or cancel it. Canceling the future aborts the request.
+   *
+   * <p>A streamed request body is not canceled if the call fails before the body is subscribed to.
+   */
+  public MeshFuture<UpstreamResponse> send(ExternalRequest request, CallOptions options) {
+    return send(request, options, null);
+  }
+
+  /**
+   * Sends a request on behalf of a hosted service.
+   *
+   * @param owner the caller of a call that has no parent call, or null to use the node's name
+   */
+  public MeshFuture<UpstreamResponse> send(
+      ExternalRequest request, CallOptions options, @Nullable String owner) {
+    destination.discovery().markUsed();
+    ServicePolicy service = policy();
+    OperationPolicy policy = operationPolicy(service, request.operation(), request.http().idempotent());
+    CallDefaults defaults = owner == null ? CallDefaults.DEFAULT : CallDefaults.DEFAULT.withOwner(owner);
+    MeshFuture<UpstreamResponse> future = new MeshFuture<>(completions.executor());
+    Call<ExternalExchange> call =
+        new Call<>(
+            path,
+            target(request.operation()),
+            new ExternalExchange(request, false),
+            resolver.resolve(service, policy, defaults, options),
+            (completed, outcome) -> onCompleted(completed, outcome, options, future));
+    Priority rulePriority = service.traffic().priority(call);
+    if (rulePriority != null) {
+      call.priority = rulePriority;
+    }
+    future.onCancel(() -> RoutedClient.cancel(call));
+    path.start(call);
+    return future;
+  }
+
+  /**
+   * Returns the policy of a request.
+   *
+   * @param idempotent whether the request itself is idempotent, regardless of the service's policy
+   */
+  public static OperationPolicy operationPolicy(ServicePolicy service, String operation, boolean idempotent) {
+    OperationPolicy policy = service.operation(operation);
+    return idempotent && !policy.idempotent()
+        ? new OperationPolicy(policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry())
+        : policy;
+  }
+
+  private void onCompleted(
+      Call<ExternalExchange> call,
+      Outcome outcome,
+      CallOptions options,
+      MeshFuture<UpstreamResponse> future) {
+    CallReport report = options.report();
+    if (report != null) {
+      call.report(report);
+    }
+    UpstreamResponse response =
+        outcome.reply() == null ? call.message.takeErrorResponse() : (UpstreamResponse) outcome.reply();
+    if (options.inline()) {
+      complete(future, response, outcome);
+    } else {
+      completions.add(() -> complete(future, response, outcome));
+    }
+  }
+
+  private static void complete(
+      MeshFuture<UpstreamResponse> future, @Nullable UpstreamResponse response, Outcome outcome) {
+    if (response == null) {
+      future.completeExceptionally(outcome.failure());
+    } else if (!future.complete(response)) {
+      ExternalExchange.discard(response);
+    }
+  }
+
+  private OperationTarget<ExternalExchange> target(String operation) {
+    OperationTarget<ExternalExchange> cached = targets.get(operation);
+    if (cached != null) {
+      return cached;
+    }
+    return targets.size() < MAX_OPERATIONS
+        ? targets.computeIfAbsent(operation, name -> newTarget(name, name))
+        : newTarget(operation, OTHER);
+  }
+
+  private OperationTarget<ExternalExchange> newTarget(String operation, String metricLabel) {
+    return new OperationTarget<>(
+        null,
+        null,
+        environment.node().groups(),
+        new OperationKey(service(), operation, "", "", false),
+        null,
+        destination.route(),
+        bulkhead.limits(),
+        overload,
+        bulkhead.retries(),
+        bulkhead.waiting(),
+        new CallStats(environment.observation().metrics(), service(), metricLabel),
+        new RouteDecisionSampler(environment.node().ticker()),
+        environment.encoding().streams(),
+        new ExternalTarget(destination.discovery(), destination.gate().of(service(), operation)));
+  }
+
+  /** Returns the number of retries remaining in this node's retry budget for the service. */
+  public long retriesLeft() {
+    return bulkhead.retries().available(policy().retryBudget(), environment.node().ticker().nowNanos());
+  }
+
+  /**
+   * Returns the byte rate limiter for the traffic between an ingress client and the service, or
+   * null if the service has no byte rate limit.
+   */
+  public @Nullable CallerBytes byteLimiter(int flow) {
+    return bulkhead.limits().byteLimiter(flow);
+  }
+
+  ServiceBulkhead bulkhead() {
+    return bulkhead;
+  }
+
+  void clearEdgeCache() {
+    targets.values().forEach(target -> target.stats().clearEdgeCache());
+  }
+}

@@ -1,0 +1,31 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.runtime.access.AccessGate;
+import org.jetbrains.annotations.ApiStatus;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.router.cluster.ServiceRoute;
+
+/**
+ * The node-wide state of an external service on which its calls depend.
+ *
+ * @param gate evaluates the access rules. They apply on the calling node, because an external
+ *     service has no host
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ExternalDestination(
+    ServiceRoute route, PublishedPolicy policy, Discovery discovery, AccessGate gate) {
+
+  /** The state of the service's discovery. Thread-safe. */
+  public interface Discovery {
+
+    /** Returns whether the first lookup had not yet completed at the given time. */
+    boolean wasPendingAt(long nanos);
+
+    /** Returns a sentence that explains why the service has no endpoints. */
+    String describeEmptyResult();
+
+    /** Records that a call was made, which keeps the lookups running. */
+    void markUsed();
+  }
+}

@@ -1,0 +1,80 @@
+package io.actormesh.runtime.client;
+
+import org.jetbrains.annotations.ApiStatus;
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.link.Link;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.link.LinkState;
+import io.actormesh.runtime.link.OutboundCall;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.link.http.Upstream;
+import io.actormesh.runtime.link.http.UpstreamRequest;
+import static java.util.Objects.requireNonNull;
+
+/**
+ * The link to one address of an external service. It sends gRPC calls over HTTP/2, and other
+ * requests over the version that the server negotiates. Thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class ExternalLink implements Link {
+
+  private final Upstream http;
+  private final Upstream grpc;
+  private final LinkLoops loops;
+  private final Ticker ticker;
+  private final Executor callbacks;
+
+  /**
+   * Creates a link.
+   *
+   * @param callbacks the executor for application code that recreates a request
+   */
+  public ExternalLink(
+      Upstream http, Upstream grpc, LinkLoops loops, Ticker ticker, Executor callbacks) {
+    this.http = http;
+    this.grpc = grpc;
+    this.loops = loops;
+    this.ticker = ticker;
+    this.callbacks = callbacks;
+  }
+
+  @Override
+  public void send(OutboundCall outbound) {
+    CallAttempt<?> attempt = (CallAttempt<?>) outbound;
+    ExternalExchange exchange = requireNonNull(attempt.call().external);
+    exchange.discardErrorResponse();
+    ExternalRequest request = exchange.request();
+    Supplier<UpstreamRequest> recreate = request.recreate();
+    boolean first = attempt.call().history.attempts() == 1 && !exchange.isMirrored();
+    ExternalAttempt external = new ExternalAttempt(attempt, exchange, ticker);
+    attempt.external = external;
+    Upstream upstream = request.isGrpc() ? grpc : http;
+    if (first || recreate == null) {
+      external.send(request.http(), upstream, loops);
+      return;
+    }
+    try {
+      callbacks.execute(() -> external.recreateAndSend(recreate, upstream, loops));
+    } catch (RejectedExecutionException stopped) {
+      external.failAsStopped();
+    }
+  }
+
+  @Override
+  public void recall(OutboundCall outbound) {
+    ExternalAttempt external = ((CallAttempt<?>) outbound).external;
+    if (external != null) {
+      external.cancel();
+    }
+  }
+
+  /** Returns {@code UP}, because connections are opened on demand. */
+  @Override
+  public LinkState state() {
+    return LinkState.UP;
+  }
+}

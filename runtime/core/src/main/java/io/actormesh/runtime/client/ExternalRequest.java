@@ -1,0 +1,44 @@
+package io.actormesh.runtime.client;
+
+import org.jetbrains.annotations.ApiStatus;
+import java.time.Duration;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import io.actormesh.runtime.link.http.UpstreamRequest;
+
+/**
+ * An HTTP or gRPC request to an external service.
+ *
+ * @param operation the name in policies and metrics: the HTTP method, or the gRPC method without
+ *     its service
+ * @param http the request. It is retried after it may have started only if it or the policy is
+ *     idempotent, and a streamed body is sent at most once
+ * @param proxied whether the ingress forwards the request. Such a request is exempt from adaptive
+ *     throttling, because the service's rejections of one client must not affect other clients
+ * @param grpcTimeout whether each attempt sends the remaining time as {@code grpc-timeout}
+ * @param recreate creates the request for each attempt after the first, or null to reuse {@code
+ *     http}. It runs on the callback executor
+ * @param attemptTimeout the maximum duration of one attempt, or null if only the deadline applies
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ExternalRequest(
+    String operation,
+    UpstreamRequest http,
+    boolean proxied,
+    boolean grpcTimeout,
+    @Nullable Supplier<UpstreamRequest> recreate,
+    @Nullable Duration attemptTimeout) {
+
+  /** Creates a request that the ingress forwards. */
+  public static ExternalRequest proxied(String operation, UpstreamRequest http) {
+    return new ExternalRequest(operation, http, true, false, null, null);
+  }
+
+  /** Returns whether the request is a gRPC call, which requires HTTP/2. */
+  public boolean isGrpc() {
+    String type = http.headers().get(HttpHeaderNames.CONTENT_TYPE);
+    return type != null && type.startsWith("application/grpc") && !type.startsWith("application/grpc-web");
+  }
+}

@@ -1,0 +1,94 @@
+package io.actormesh.runtime.external;
+
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.policy.ServicePolicy;
+import java.util.function.Supplier;
+
+/**
+ * The periodic health check of one endpoint. The first result takes effect immediately, and later
+ * changes require the policy's number of consecutive results. Probes run one at a time.
+ */
+final class ActiveHealthCheck {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ActiveHealthCheck.class);
+
+  private final String name;
+  private final HealthProbe probe;
+  private final Supplier<ServicePolicy.Health> schedule;
+  private final BiConsumer<Duration, Runnable> timer;
+  private final Runnable changeListener;
+  private volatile boolean pending = true;
+  private volatile @Nullable String failure;
+  private volatile boolean stopped;
+
+  /** The number of consecutive results that contradict the current state. */
+  private int contraryResults;
+
+  ActiveHealthCheck(
+      String name,
+      HealthProbe probe,
+      Supplier<ServicePolicy.Health> schedule,
+      BiConsumer<Duration, Runnable> timer,
+      Runnable changeListener) {
+    this.name = name;
+    this.probe = probe;
+    this.schedule = schedule;
+    this.timer = timer;
+    this.changeListener = changeListener;
+  }
+
+  void start() {
+    timer.accept(Duration.ZERO, this::run);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  boolean isPending() {
+    return pending;
+  }
+
+  /** Returns the reason why the endpoint is unhealthy, or null if it is not. */
+  @Nullable String failure() {
+    return failure;
+  }
+
+  private void run() {
+    if (stopped) {
+      return;
+    }
+    Duration timeout = schedule.get().timeout();
+    CompletableFuture<HealthProbe.Result> result = probe.run();
+    timer.accept(
+        timeout, () -> result.complete(new HealthProbe.Result("no response within " + timeout.toMillis() + " ms")));
+    var unused = result.thenAccept(this::onResult);
+  }
+
+  private void onResult(HealthProbe.Result result) {
+    if (stopped) {
+      return;
+    }
+    ServicePolicy.Health settings = schedule.get();
+    boolean changed = result.isHealthy() != (failure == null);
+    contraryResults = changed ? contraryResults + 1 : 0;
+    int threshold = result.isHealthy() ? settings.healthyThreshold() : settings.unhealthyThreshold();
+    if (pending || contraryResults >= threshold) {
+      failure = result.failure();
+      pending = false;
+      contraryResults = 0;
+      changeListener.run();
+      if (!result.isHealthy()) {
+        LOG.warn("Endpoint {} is unhealthy: {}", name, result.failure());
+      } else if (changed) {
+        LOG.info("Endpoint {} is healthy again", name);
+      }
+    }
+    timer.accept(settings.interval(), this::run);
+  }
+}

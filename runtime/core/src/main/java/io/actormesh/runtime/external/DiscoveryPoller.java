@@ -1,0 +1,161 @@
+package io.actormesh.runtime.external;
+
+import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.actormesh.runtime.client.ExternalDestination;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.actormesh.membership.MembershipException;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.actormesh.runtime.call.Ticker;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Looks up the instances of an external service periodically. After a failed lookup, the previous
+ * result stays in use. Lookups run one at a time. Thread-safe.
+ */
+final class DiscoveryPoller implements ExternalDestination.Discovery {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiscoveryPoller.class);
+
+  /** The delay before a failed lookup is retried, regardless of the lookup interval. */
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  private final ExternalSettings settings;
+  private final InstanceSource source;
+  private final Consumer<List<ExternalInstance>> listener;
+  private final boolean configured;
+  private final Ticker ticker;
+  private final BiConsumer<Duration, Runnable> timer;
+  private volatile boolean pending = true;
+  private volatile long firstResultNanos;
+  private volatile @Nullable String failure;
+  private volatile boolean hasResult;
+  private volatile boolean used;
+  private volatile boolean closed;
+
+  /**
+   * Creates a poller.
+   *
+   * @param configured whether the service has its own section. Any other service is looked up only
+   *     while it is being called, because an application may use any number of names
+   */
+  DiscoveryPoller(
+      ExternalSettings settings,
+      InstanceSource source,
+      Consumer<List<ExternalInstance>> listener,
+      boolean configured,
+      Ticker ticker,
+      BiConsumer<Duration, Runnable> timer) {
+    this.settings = settings;
+    this.source = source;
+    this.listener = listener;
+    this.configured = configured;
+    this.ticker = ticker;
+    this.timer = timer;
+  }
+
+  void start() {
+    lookUp();
+  }
+
+  void close() {
+    closed = true;
+  }
+
+  private void poll() {
+    if (closed) {
+      return;
+    }
+    if (configured || used || !hasResult) {
+      used = false;
+      lookUp();
+    } else {
+      timer.accept(settings.lookupInterval(), this::poll);
+    }
+  }
+
+  private void lookUp() {
+    CompletionStage<List<ExternalInstance>> lookup;
+    try {
+      lookup = source.lookUp();
+    } catch (RuntimeException e) {
+      lookup = CompletableFuture.failedFuture(e);
+    }
+    var unused =
+        lookup
+            .thenAccept(listener)
+            .toCompletableFuture()
+            .orTimeout(2 * InstanceSources.LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete((done, thrown) -> onCompleted(thrown));
+  }
+
+  private void onCompleted(@Nullable Throwable thrown) {
+    String previous = failure;
+    if (thrown == null) {
+      hasResult = true;
+    }
+    failure = thrown == null ? null : describe(thrown);
+    if (pending) {
+      firstResultNanos = ticker.nowNanos();
+      pending = false;
+    }
+    if (closed) {
+      return;
+    }
+    if (previous == null) {
+      warning().ifPresent(text -> LOG.warn("{}", text));
+    } else if (thrown == null) {
+      LOG.info("Service discovery of {} has recovered", settings.service());
+    }
+    if (settings.endpoints().isEmpty()) {
+      timer.accept(thrown == null ? settings.lookupInterval() : RETRY_DELAY, this::poll);
+    }
+  }
+
+  private static String describe(Throwable thrown) {
+    Throwable cause =
+        thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    String text = cause instanceof MembershipException ? String.valueOf(cause.getMessage()) : cause.toString();
+    return text.endsWith(".") ? text : text + ".";
+  }
+
+  /** Returns a warning if the latest lookup failed. */
+  Optional<String> warning() {
+    return Optional.ofNullable(failure)
+        .map(
+            cause ->
+                "Service discovery of the external service "
+                    + settings.service()
+                    + " failed"
+                    + (hasResult ? ", so the last known instances are used: " : ": ")
+                    + cause);
+  }
+
+  @Override
+  public boolean wasPendingAt(long nanos) {
+    return pending || nanos - firstResultNanos <= 0;
+  }
+
+  @Override
+  public String describeEmptyResult() {
+    String cause = failure;
+    return cause == null
+        ? "Service discovery (" + settings.discovery() + ") returned no addresses."
+        : "Service discovery failed: " + cause;
+  }
+
+  @Override
+  public void markUsed() {
+    // The flag is read first, so that concurrent calls do not contend for its cache line.
+    if (!used) {
+      used = true;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.actormesh.runtime.external;
+
+import io.actormesh.runtime.access.AccessGate;
+import org.jetbrains.annotations.ApiStatus;
+import java.util.function.BiConsumer;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
+import java.time.Duration;
+import io.actormesh.router.cluster.EndpointDirectory;
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.link.http.HttpTransport;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.call.Ticker;
+
+/**
+ * The dependencies that all external services of a node share.
+ *
+ * @param timer the scheduler for delayed tasks, which must be short and must not block
+ * @param callbacks the executor for application code
+ * @param gate evaluates access rules
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ExternalEnvironment(
+    LinkLoops loops,
+    HttpTransport transport,
+    Ticker ticker,
+    BiConsumer<Duration, Runnable> timer,
+    Executor callbacks,
+    Clients clients,
+    EndpointDirectory endpoints,
+    ConfiguredPolicies policies,
+    AccessGate gate) {}

@@ -1,0 +1,68 @@
+package io.actormesh.runtime.external;
+
+import org.jetbrains.annotations.ApiStatus;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigUtil;
+import java.util.HashMap;
+import java.util.Map;
+import io.actormesh.runtime.config.HostPort;
+
+/**
+ * An instance of an external service, as reported by discovery.
+ *
+ * @param address the host name or IP address and the port to connect to
+ * @param hostName the name for the {@code Host} header and for TLS, unless the settings define one
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ExternalInstance(
+    HostPort address,
+    String hostName,
+    State state,
+    String zone,
+    String version,
+    int weight,
+    Map<String, String> labels) {
+
+  /** The state that the discovery source reports. */
+  public enum State {
+    READY,
+    /** The instance is shutting down, but still serves requests. */
+    TERMINATING,
+    NOT_READY
+  }
+
+  public ExternalInstance {
+    labels = Map.copyOf(labels);
+  }
+
+  /** Creates a ready instance whose zone and version are the labels with those names. */
+  static ExternalInstance of(HostPort address, String hostName, Map<String, String> labels) {
+    return new ExternalInstance(
+        address, hostName, State.READY, labels.getOrDefault("zone", ""), labels.getOrDefault("version", ""), 1, labels);
+  }
+
+  /** Reads a validated element of the {@code endpoints} setting. */
+  static ExternalInstance read(Config endpoint) {
+    HostPort address = HostPort.parse(endpoint.getString("address")).orElseThrow();
+    Map<String, String> labels = new HashMap<>();
+    if (endpoint.hasPath("labels")) {
+      Config section = endpoint.getConfig("labels");
+      section
+          .entrySet()
+          .forEach(
+              label ->
+                  labels.put(
+                      String.join(".", ConfigUtil.splitPath(label.getKey())),
+                      section.getString(label.getKey())));
+    }
+    return new ExternalInstance(
+        address,
+        address.host(),
+        State.READY,
+        endpoint.hasPath("zone") ? endpoint.getString("zone") : "",
+        endpoint.hasPath("version") ? endpoint.getString("version") : "",
+        endpoint.hasPath("weight") ? endpoint.getInt("weight") : 1,
+        labels);
+  }
+}

@@ -1,0 +1,43 @@
+package io.actormesh.runtime.external;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import io.actormesh.runtime.link.http.Upstream;
+
+/** A single health check request to an endpoint. */
+@FunctionalInterface
+interface HealthProbe {
+
+  /**
+   * The result of a probe.
+   *
+   * @param failure the reason why the endpoint is unhealthy, or null if it is healthy
+   */
+  record Result(@Nullable String failure) {
+
+    static final Result HEALTHY = new Result(null);
+
+    boolean isHealthy() {
+      return failure == null;
+    }
+  }
+
+  /** Starts the probe. The future never fails, and completing it aborts the probe. */
+  CompletableFuture<Result> run();
+
+  /**
+   * Returns the probe for a value of the {@code health-check} setting, or null for {@code none}.
+   *
+   * @param tcp creates a client without connections
+   */
+  static @Nullable HealthProbe of(String setting, Upstream http, Upstream grpc, Supplier<Upstream> tcp) {
+    if (setting.startsWith("/")) {
+      return () -> HealthProbes.http(http, setting);
+    }
+    if (setting.startsWith("grpc")) {
+      return () -> HealthProbes.grpc(grpc, setting.replaceFirst("grpc:?", ""));
+    }
+    return setting.equals("tcp") ? () -> HealthProbes.tcp(tcp.get()) : null;
+  }
+}

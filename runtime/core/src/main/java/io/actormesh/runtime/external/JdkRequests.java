@@ -1,0 +1,65 @@
+package io.actormesh.runtime.external;
+
+import java.net.URI;
+import org.apache.pekko.util.ByteString;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import java.util.concurrent.Executor;
+import io.actormesh.runtime.client.ExternalRequest;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.function.UnaryOperator;
+import io.actormesh.runtime.link.http.UpstreamRequest;
+import java.net.http.HttpRequest;
+
+/** Converts the request that an application builds with the JDK's API for the node's transport. */
+final class JdkRequests {
+
+  private final URI uri;
+  private final UnaryOperator<HttpRequest.Builder> customize;
+  private final long maxReply;
+  private final Executor executor;
+
+  /**
+   * Creates a converter.
+   *
+   * @param executor the executor that reads the body, because a body publisher may block
+   */
+  JdkRequests(
+      String path, UnaryOperator<HttpRequest.Builder> customize, long maxReply, Executor executor) {
+    // The builder requires a host. Only the path and the query of this URI are used.
+    this.uri = URI.create(URI.create("http://localhost" + path).toASCIIString());
+    this.customize = customize;
+    this.maxReply = maxReply;
+    this.executor = executor;
+  }
+
+  ExternalRequest create() {
+    HttpRequest first = build();
+    return new ExternalRequest(
+        first.method(), convert(first), false, false, () -> convert(build()), first.timeout().orElse(null));
+  }
+
+  private HttpRequest build() {
+    return customize.apply(HttpRequest.newBuilder()).uri(uri).build();
+  }
+
+  private UpstreamRequest convert(HttpRequest request) {
+    HttpHeaders headers = new DefaultHttpHeaders();
+    request.headers().map().forEach(headers::add);
+    if (!headers.contains("user-agent")) {
+      headers.set("user-agent", "actormesh");
+    }
+    HttpRequest.BodyPublisher body =
+        request.bodyPublisher().filter(each -> each.contentLength() != 0).orElse(null);
+    if (body != null && body.contentLength() > 0) {
+      headers.set("content-length", body.contentLength());
+    }
+    return new UpstreamRequest(
+        request.method(),
+        uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + '?' + uri.getRawQuery(),
+        headers,
+        ByteString.emptyByteString(),
+        body == null ? null : new JdkBody(body, executor),
+        UpstreamRequest.isIdempotent(request.method()),
+        maxReply);
+  }
+}

@@ -1,0 +1,53 @@
+package io.actormesh.runtime.policy;
+
+import org.jetbrains.annotations.ApiStatus;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import java.time.Duration;
+import io.actormesh.runtime.config.Findings;
+import java.util.Map;
+import io.actormesh.runtime.config.StrictConfig;
+
+/**
+ * The policy values that {@code actormesh.external.<service>} defines. They override {@code
+ * services.default} and are overridden by {@code services.<service>}.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ExternalDefaults(Duration deadline, int maxAttempts, int maxInFlight) {
+
+  /**
+   * The keys that an external service does not inherit from {@code services.default}. Rules there
+   * are written for the mesh's own services, and would block, redirect or repeat calls to a service
+   * that knows nothing about them.
+   */
+  private static final String NOT_INHERITED =
+      """
+      idempotent = false
+      retry.failures = off
+      routes = [], faults = [], mirror = []
+      access { default = auto, rules = [] }
+      throttle { quota = [], limits = [], rate = 0, burst = 0, byte-rate = 0 }
+      """;
+
+  SettingsLayer layer(String service) {
+    String origin = "actormesh.external." + service;
+    Map<PolicyKey<?, ?>, Object> values =
+        Map.of(
+            PolicyKeys.DEADLINE, deadline,
+            PolicyKeys.MAX_ATTEMPTS, maxAttempts,
+            ThrottleKeys.CALLER_IN_FLIGHT, maxInFlight,
+            // Every admitted call must be able to wait for the first lookup.
+            ThrottleKeys.CALLER_PENDING, maxInFlight);
+    Config fixed =
+        ConfigFactory.parseString(
+            NOT_INHERITED,
+            ConfigParseOptions.defaults().setOriginDescription("defaults of external services"));
+    StrictConfig section = StrictConfig.at(origin, fixed, new Findings());
+    return SettingsLayer.declared(values, origin)
+        .withFallback(
+            SettingsLayer.read(section, ServiceLayers.KEYS, EffectivePolicy.Level.CONTRACT));
+  }
+}
