@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
@@ -28,6 +27,7 @@ import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.runtime.telemetry.CallerLimitsSnapshot;
+import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
 import io.actormesh.runtime.telemetry.MirrorSnapshot;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import java.util.Collections;
@@ -166,6 +166,12 @@ public final class Clients implements AutoCloseable {
     return route.isKeyed() || route.isSingleton() || route.endpoints().endpoints().isEmpty();
   }
 
+  /** Returns whether a service has an endpoint that accepts calls, possibly as a last resort. */
+  public boolean isAvailable(String service) {
+    return environment.routing().routes().apply(service).endpoints().endpoints().stream()
+        .anyMatch(endpoint -> endpoint.usable() || endpoint.lastResort());
+  }
+
   /** Returns a sample of this node's recently failed calls, newest first. */
   public List<FailedCall> recentFailures() {
     return failures.latest();
@@ -233,7 +239,10 @@ public final class Clients implements AutoCloseable {
   /** Returns a snapshot of the limits that only external services have. */
   public List<ExternalLimitsSnapshot> externalStats() {
     return externals.values().stream()
-        .map(each -> new ExternalLimitsSnapshot(each.service(), each.bulkhead().limits().externalStats()))
+        .map(
+            each ->
+                new ExternalLimitsSnapshot(
+                    each.service(), each.bulkhead().limits().externalStats()))
         .toList();
   }
 

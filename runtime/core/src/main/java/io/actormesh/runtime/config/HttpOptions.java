@@ -12,6 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     *} matches any suffix
  * @param unknownOutcome the services for which the ingress responds with status 520, which clients
  *     do not retry, if a non-idempotent call fails after it may have started
+ * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection
  * @hidden
  */
 @ApiStatus.Internal
@@ -19,7 +20,8 @@ public record HttpOptions(
     boolean compression,
     boolean h2cUpgrade,
     List<String> ignoredQueryParameters,
-    UnknownOutcomeScope unknownOutcome) {
+    UnknownOutcomeScope unknownOutcome,
+    int maxConcurrentStreams) {
 
   private static final TextRule PARAMETER =
       TextRule.of(
@@ -49,6 +51,7 @@ public record HttpOptions(
         ingress.flag("compression"),
         !prod,
         ingress.stringList("ignored-query-parameters", PARAMETER),
-        ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class));
+        ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
+        ingress.integer("max-concurrent-streams", 1, 100_000));
   }
 }

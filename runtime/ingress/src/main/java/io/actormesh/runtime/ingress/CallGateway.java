@@ -9,6 +9,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,12 @@ public interface CallGateway {
 
   /** Creates a gateway that calls services through the given clients of a node. */
   static CallGateway of(Clients clients) {
-    return new ClientGateway(clients);
+    return of(clients, () -> true);
+  }
+
+  /** Creates a gateway that also reports whether its node is ready. */
+  static CallGateway of(Clients clients, BooleanSupplier nodeReady) {
+    return new ClientGateway(clients, nodeReady);
   }
 
   /**
@@ -38,6 +44,16 @@ public interface CallGateway {
    */
   <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options);
+
+  /** Returns whether this node is ready for traffic. Must not block. */
+  default boolean isNodeReady() {
+    return true;
+  }
+
+  /** Returns whether a service has an endpoint that accepts calls from this node. */
+  default boolean isAvailable(String service) {
+    return true;
+  }
 
   /** Returns whether a service is keyed or a singleton. */
   default boolean isStateful(String service) {

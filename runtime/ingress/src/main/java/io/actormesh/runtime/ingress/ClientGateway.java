@@ -9,18 +9,29 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A gateway that sends calls through the node's service clients, so that they follow the same call
  * path as calls from actors.
  */
-record ClientGateway(Clients clients) implements CallGateway {
+record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements CallGateway {
 
   @Override
   public <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
     return clients.client(contract).call(operation, message, options);
+  }
+
+  @Override
+  public boolean isNodeReady() {
+    return nodeReady.getAsBoolean();
+  }
+
+  @Override
+  public boolean isAvailable(String service) {
+    return clients.isAvailable(service);
   }
 
   @Override

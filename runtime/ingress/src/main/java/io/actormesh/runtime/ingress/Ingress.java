@@ -209,7 +209,8 @@ public final class Ingress {
             settings.requests().timeout(),
             clients,
             settings.security().limits(),
-            FrameLimits.of(settings.security().limits(), wiring),
+            FrameLimits.of(
+                settings.security().limits(), settings.http().maxConcurrentStreams(), wiring),
             new WebSocketLimits(
                 settings.stream().maxElement(),
                 settings.stream().pingInterval(),

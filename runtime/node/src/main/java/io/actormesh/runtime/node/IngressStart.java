@@ -35,7 +35,7 @@ final class IngressStart {
         new IngressWiring(
             node.loops(),
             node.name(),
-            CallGateway.of(node.clients()),
+            CallGateway.of(node.clients(), () -> isReady(node)),
             IngressObserver.into(node.metrics()),
             node.ticker(),
             InstantSource.system(),
@@ -55,6 +55,14 @@ final class IngressStart {
               ingress.memoryBudgets().forEach(node.metrics()::addMemoryBudget);
               return new OpenIngress(ingress);
             });
+  }
+
+  /** Returns whether the conditions of the readiness probe hold. */
+  private static boolean isReady(NodeParts node) {
+    return node.state().isReady()
+        && node.controller().notReadyReason().isEmpty()
+        && node.health().notReadyReason().isEmpty()
+        && node.stateHealth().notReadyReason().isEmpty();
   }
 
   static IngressSettings settings(NodePlan plan) {

@@ -101,12 +101,31 @@ public final class AccessRules {
                         .anyMatch(pattern -> pattern.matchesOperation(service, operation))));
   }
 
+  /**
+   * Returns the access rules for another way to call an operation, such as its gRPC method. A
+   * caller must be allowed on every HTTP route of the operation, so that the alias exposes nothing
+   * that one of them protects. A rule that matches the alias's own path can only deny access.
+   *
+   * @param routes the HTTP routes of the operation; if there are none, access is denied
+   */
+  public RouteAccess ofAlias(GuardedRoute alias, List<GuardedRoute> routes) {
+    return routes.isEmpty()
+        ? new RouteAccess(List.of(), false, true)
+        : new RouteAccess(
+            steps(rule -> rule.appliesTo(alias)),
+            true,
+            false,
+            routes.stream().map(this::of).toList());
+  }
+
   private RouteAccess matching(Predicate<Rule> applies) {
-    List<RouteAccess.Step> steps =
-        rules.stream()
-            .filter(applies)
-            .map(rule -> new RouteAccess.Step(rule.allow(), rule.callers()))
-            .toList();
-    return new RouteAccess(steps, allowByDefault, authenticationRequired);
+    return new RouteAccess(steps(applies), allowByDefault, authenticationRequired);
+  }
+
+  private List<RouteAccess.Step> steps(Predicate<Rule> applies) {
+    return rules.stream()
+        .filter(applies)
+        .map(rule -> new RouteAccess.Step(rule.allow(), rule.callers()))
+        .toList();
   }
 }

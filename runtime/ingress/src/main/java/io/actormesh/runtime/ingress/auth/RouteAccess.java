@@ -11,7 +11,19 @@ public final class RouteAccess {
   private final boolean allowByDefault;
   private final boolean authenticationRequired;
 
+  /** Further rules, each of which must also allow a caller. */
+  private final List<RouteAccess> others;
+
   RouteAccess(List<Step> steps, boolean allowByDefault, boolean authenticationRequired) {
+    this(steps, allowByDefault, authenticationRequired, List.of());
+  }
+
+  RouteAccess(
+      List<Step> steps,
+      boolean allowByDefault,
+      boolean authenticationRequired,
+      List<RouteAccess> others) {
+    this.others = others;
     this.steps = steps;
     this.allowByDefault = allowByDefault;
     this.authenticationRequired = authenticationRequired;
@@ -22,6 +34,11 @@ public final class RouteAccess {
    * the default applies if no rule matches.
    */
   public boolean allows(AuthenticatedCaller caller) {
+    for (int i = 0; i < others.size(); i++) {
+      if (!others.get(i).allows(caller)) {
+        return false;
+      }
+    }
     for (Step step : steps) {
       if (CallerPattern.anyMatches(step.callers(), caller)) {
         return step.allow();

@@ -10,20 +10,30 @@ import io.actormesh.runtime.ingress.IngressWiring;
  *
  * @param controlFrames the maximum burst of frames that carry no request data
  * @param headerBlock the maximum size in bytes of the compressed header block of one request
+ * @param maxStreams the maximum number of concurrent streams
  * @param observer notified of the reason when a connection is closed
  */
 public record FrameLimits(
-    int controlFrames, int headerBlock, Ticker ticker, IngressObserver observer) {
+    int controlFrames, int headerBlock, int maxStreams, Ticker ticker, IngressObserver observer) {
+
+  /**
+   * The number of streams whose simultaneous reset the default {@code controlFrames} allows for.
+   */
+  private static final int DEFAULT_MAX_STREAMS = 256;
 
   /**
    * Returns the frame limits for the given request limits. The header block limit is far above the
    * URI and header limits, so that most oversized requests still get a response that names the
    * exceeded limit.
    */
-  public static FrameLimits of(IngressSecurity.Limits limits, IngressWiring wiring) {
+  public static FrameLimits of(
+      IngressSecurity.Limits limits, int maxStreams, IngressWiring wiring) {
+    // A client may cancel all of its streams at once.
+    int furtherResets = FrameScanner.RESET_COST * Math.max(0, maxStreams - DEFAULT_MAX_STREAMS);
     return new FrameLimits(
-        limits.controlFrames(),
+        limits.controlFrames() + furtherResets,
         limits.uri() + 4 * limits.headerBytes(),
+        maxStreams,
         wiring.ticker(),
         wiring.observer());
   }

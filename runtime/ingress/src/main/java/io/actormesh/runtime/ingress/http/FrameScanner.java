@@ -32,7 +32,7 @@ final class FrameScanner {
    * The cost of an RST_STREAM frame in tokens. Opening and resetting a stream costs the server more
    * than a PING.
    */
-  private static final int RESET_COST = 2;
+  static final int RESET_COST = 2;
 
   private final FrameBudget budget;
   private final int maxBlockBytes;

@@ -16,6 +16,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,12 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   private static final int STREAM_OVERHEAD = 2048;
 
   private static final int FIELD_OVERHEAD = 64;
+
+  /** The minimum age of a gRPC call whose cancellation does not count as a rapid reset. */
+  private static final long MIN_CANCEL_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** The time that a gRPC client has to end its request after it has received the status. */
+  private static final long RESET_DELAY_MILLIS = 1000;
 
   /**
    * The memory charged to the budget for the headers and the unread part of the body. It is
@@ -54,6 +62,8 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   /** The number of body bytes that arrived before the request was dispatched. */
   private int earlyBodyBytes;
 
+  private long dispatchedNanos;
+  private @Nullable Future<?> delayedReset;
   private boolean open = true;
 
   Http2Exchange(
@@ -112,7 +122,11 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     }
     String contentType = toStringOrNull(request.get("content-type"));
     writer.requestClient().setContentType(contentType);
-    writer.requestClient().setGrpc(GrpcHeaders.isGrpc(contentType));
+    if (GrpcHeaders.isGrpc(contentType)) {
+      writer.requestClient().setGrpc(true);
+      dispatchedNanos = connection.context().frames().ticker().nowNanos();
+      requests.enableKeepAlive();
+    }
     try {
       var entity =
           body.entity(
@@ -137,9 +151,24 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     return value == null ? null : value.toString();
   }
 
+  /**
+   * Refunds the cost of the client's reset if it cancels a gRPC call. A gRPC client resets every
+   * call whose deadline expires, and must not lose its connection because a service is slow.
+   */
+  void onReset() {
+    if (writer.requestClient().isGrpc()
+        && connection.context().frames().ticker().nowNanos() - dispatchedNanos
+            >= MIN_CANCEL_AGE_NANOS) {
+      connection.onResponseBytes(0);
+    }
+  }
+
   /** Releases the resources of this exchange when its stream is closed or reset. */
   void onClosed() {
     open = false;
+    if (delayedReset != null) {
+      delayedReset.cancel(false);
+    }
     memory.close();
     body.truncate();
     writer.onDisconnect();
@@ -274,8 +303,24 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
    * sending the request body.
    */
   private void stopReading(ChannelFuture written) {
-    if (!body.isEnded()) {
+    if (body.isEnded()) {
+      return;
+    }
+    if (writer.requestClient().isGrpc()) {
+      // A gRPC client normally ends the stream itself. After an immediate reset, each of its DATA
+      // frames in flight would provoke another reset, and exhaust the frame budget.
+      written.addListener(done -> scheduleReset());
+    } else {
       written.addListener(done -> reset(Http2Error.NO_ERROR));
+    }
+  }
+
+  private void scheduleReset() {
+    if (open) {
+      delayedReset =
+          loop()
+              .schedule(
+                  () -> reset(Http2Error.NO_ERROR), RESET_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Http2Requests extends ChannelInboundHandlerAdapter {
 
-  private static final int MAX_STREAMS = 256;
-
   /**
    * The flow control window of a stream in bytes, sized for about 100 Mbit/s at a round-trip time
    * of 50 ms.
@@ -43,7 +41,6 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   private static final int CONNECTION_WINDOW = 16 * STREAM_WINDOW;
 
   private static final int BUDGET_PARTS = 8;
-  private static final int RESET_WINDOW_SECONDS = 10;
 
   private final int connectionWindow;
   private final HttpConnection connection;
@@ -58,6 +55,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   private final List<Http2Exchange> undispatched = new ArrayList<>();
 
   private @Nullable ChannelHandlerContext ctx;
+  private @Nullable Http2KeepAlive keepAlive;
   private boolean reading;
   private boolean flushing;
 
@@ -74,15 +72,15 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
             .server(true)
             .initialSettings(
                 Http2Settings.defaultSettings()
-                    .maxConcurrentStreams(MAX_STREAMS)
+                    .maxConcurrentStreams(connection.context().frames().maxStreams())
                     .initialWindowSize(STREAM_WINDOW)
                     .maxHeaderListSize(connection.context().maxHeadBytes()))
             .frameListener(new FrameListener())
             // Netty's flood limits are only a fallback. FrameGuard's limit on all control frames is
             // normally reached first.
             .decoderEnforceMaxConsecutiveEmptyDataFrames(controlFrames)
-            .decoderEnforceMaxRstFramesPerWindow(
-                RESET_WINDOW_SECONDS * controlFrames, RESET_WINDOW_SECONDS)
+            // Netty's limit on resets is disabled, because it cannot exempt canceled gRPC calls.
+            .decoderEnforceMaxRstFramesPerWindow(0, 0)
             // Disable Netty's shutdown timeout. HttpConnection resets the connection if its streams
             // do not complete in time.
             .gracefulShutdownTimeoutMillis(-1)
@@ -130,9 +128,19 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
       exchange.dispatch();
     }
     undispatched.clear();
+    if (keepAlive != null) {
+      keepAlive.onRead();
+    }
     // No flush is needed here, because the codec flushes after this method returns.
     reading = false;
     context.fireChannelReadComplete();
+  }
+
+  /** Starts to ping the connection whenever it is silent while streams are open. */
+  void enableKeepAlive() {
+    if (keepAlive == null) {
+      keepAlive = new Http2KeepAlive(connection, codec, context());
+    }
   }
 
   /**
@@ -237,6 +245,15 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
       } else {
         // A second HEADERS frame contains trailers, which are ignored.
         exchange.onEndOfStream();
+      }
+    }
+
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int id, long errorCode) {
+      Http2Stream stream = codec.connection().stream(id);
+      Http2Exchange exchange = stream == null ? null : stream.getProperty(exchanges);
+      if (exchange != null) {
+        exchange.onReset();
       }
     }
 

@@ -70,7 +70,7 @@ final class ResponseWriter {
     } catch (RuntimeException failure) {
       response = CompletableFuture.failedFuture(failure);
     }
-    if (!response.isDone()) {
+    if (!response.isDone() && !requestClient.isTimeoutDisabled()) {
       timeout =
           output
               .loop()
