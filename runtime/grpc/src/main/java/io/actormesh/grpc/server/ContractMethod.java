@@ -1,0 +1,156 @@
+package io.actormesh.grpc.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.grpc.schema.MethodSchema;
+import io.actormesh.grpc.schema.ServiceSchema;
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.grpc.GrpcMessage;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * Serves an operation of a contract as a gRPC method. Thread-safe.
+ *
+ * @param <C> the service's protocol
+ */
+final class ContractMethod<C> implements Consumer<GrpcCall> {
+
+  private static final String KEY = ServiceSchema.KEY_METADATA;
+  private static final String BINARY_KEY = KEY + "-bin";
+  private static final GrpcMessage NO_HEAD = new GrpcMessage(new byte[0], 0, 0, false);
+
+  /** The maximum size of a reply that is compressed on the event loop. */
+  private static final int MAX_INLINE_COMPRESSION = 32 * 1024;
+
+  private final ServiceSchema<C> service;
+  private final MethodSchema<C> method;
+  private final Operation<C> operation;
+
+  ContractMethod(ServiceSchema<C> service, MethodSchema<C> method) {
+    this.service = service;
+    this.method = method;
+    this.operation = method.operation();
+  }
+
+  @Override
+  public void accept(GrpcCall call) {
+    readEntityKey(call);
+    if (!operation.streamsArgument()) {
+      if (operation.streamsReply()) {
+        var unused = call.openStream();
+      }
+      SingleRequest.read(call, message -> invoke(call, decodeRequest(message)));
+      return;
+    }
+    StreamedRequest request = new StreamedRequest(call);
+    Consumer<GrpcMessage> onHead =
+        head ->
+            invoke(
+                call,
+                operation.withArgument(decodeRequest(head), request.elements(this::decodeElement)));
+    if (method.hasHead()) {
+      request.readHead(onHead);
+    } else {
+      onHead.accept(NO_HEAD);
+    }
+  }
+
+  private void readEntityKey(GrpcCall call) {
+    int count = 0;
+    for (HttpHeader header : call.request.http().getHeaders()) {
+      if (header.is(KEY) || header.is(BINARY_KEY)) {
+        call.request.setEntityKey(header.is(KEY) ? header.value() : decodeKey(header.value()));
+        count++;
+      }
+    }
+    if (service.requiresKey() && count != 1) {
+      throw Problems.badRequest(
+          "The call must have exactly one metadata entry " + KEY + " with the entity key.");
+    }
+    if (!service.requiresKey() && count != 0) {
+      throw Problems.badRequest(
+          service.fullName() + " takes no entity key in metadata. Remove the entry " + KEY + ".");
+    }
+  }
+
+  private static String decodeKey(String base64) {
+    try {
+      return UTF_8
+          .newDecoder()
+          .decode(ByteBuffer.wrap(Base64.getDecoder().decode(base64)))
+          .toString();
+    } catch (IllegalArgumentException | CharacterCodingException invalid) {
+      throw Problems.badRequest("Invalid " + BINARY_KEY + " (expected: UTF-8 text in base64).");
+    }
+  }
+
+  private void invoke(GrpcCall call, C message) {
+    CompletionStage<Object> reply =
+        call.context
+            .wiring()
+            .gateway()
+            .call(service.contract(), operation, message, call.request.callOptions());
+    if (operation.streamsReply()) {
+      call.await(
+          reply,
+          source ->
+              StreamedReply.send(
+                  call, elements(source), element -> call.encoding.frame(encode(element))),
+          source -> elements(source).runWith(Sink.cancelled(), call.context.system()));
+    } else {
+      call.await(reply, value -> respond(call, encode(value)), value -> {});
+    }
+  }
+
+  private static void respond(GrpcCall call, byte[] reply) {
+    if (reply.length > MAX_INLINE_COMPRESSION && call.encoding.compresses(reply.length)) {
+      call.await(
+          CompletableFuture.supplyAsync(
+              () -> call.encoding.frame(reply), call.context.system().executionContext()),
+          call::respond,
+          frame -> {});
+    } else {
+      call.respond(call.encoding.frame(reply));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The reply of a streaming operation is always a Source.
+  private static Source<Object, NotUsed> elements(Object reply) {
+    return (Source<Object, NotUsed>) reply;
+  }
+
+  private C decodeRequest(GrpcMessage message) {
+    try {
+      return method.decodeRequest(message.bytes(), message.offset(), message.length());
+    } catch (CodecException invalid) {
+      throw Problems.badRequest(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  private Object decodeElement(GrpcMessage message) {
+    try {
+      return method.decodeElement(message.bytes(), message.offset(), message.length());
+    } catch (CodecException invalid) {
+      throw Problems.badRequest(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  private byte[] encode(Object reply) {
+    try {
+      return method.encodeReply(reply, GrpcMessage.PREFIX_LENGTH);
+    } catch (CodecException invalid) {
+      throw Problems.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(invalid.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.actormesh.grpc.server;
+
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.AttachedRoute;
+import io.actormesh.runtime.ingress.IngressContext;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The route of a gRPC method.
+ *
+ * @param guard the access rules, or null if the method is public
+ * @param handler starts a call on its event loop. An exception fails the call
+ */
+record GrpcRoute(
+    IngressContext context,
+    String label,
+    String service,
+    String operation,
+    boolean idempotent,
+    @Nullable RouteAccess guard,
+    Consumer<GrpcCall> handler)
+    implements AttachedRoute {
+
+  /** Creates the route of a public, idempotent method that calls no service. */
+  static GrpcRoute builtIn(IngressContext context, String path, Consumer<GrpcCall> handler) {
+    return new GrpcRoute(context, label(path), "", "", true, null, handler);
+  }
+
+  static String label(String path) {
+    return "POST " + path;
+  }
+
+  @Override
+  public boolean isIdempotent(HttpRequest request) {
+    return idempotent;
+  }
+
+  @Override
+  public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
+    return guard;
+  }
+
+  @Override
+  public CompletionStage<HttpResponse> handle(AttachedRequest request) {
+    return new GrpcCall(context, request, idempotent).start(handler);
+  }
+}
