@@ -30,6 +30,7 @@ public final class Endpoint {
   // These fields are copied from EndpointInfo to avoid a cache miss in every routing decision.
   private final boolean ready;
   private final int weight;
+  private final boolean remoteCluster;
 
   /** Creates an endpoint with no calls in flight. */
   public Endpoint(EndpointId id, EndpointInfo info, NodeHealth health) {
@@ -46,7 +47,11 @@ public final class Endpoint {
   }
 
   private Endpoint(
-      EndpointId id, EndpointInfo info, NodeHealth health, @Nullable Object link, @Nullable Endpoint previous) {
+      EndpointId id,
+      EndpointInfo info,
+      NodeHealth health,
+      @Nullable Object link,
+      @Nullable Endpoint previous) {
     this.link = link;
     this.id = id;
     this.info = info;
@@ -56,6 +61,7 @@ public final class Endpoint {
     this.ejection = previous == null ? new Ejection() : previous.ejection;
     this.ready = info.state() == EndpointState.READY;
     this.weight = info.weight();
+    this.remoteCluster = id.isRemoteCluster();
   }
 
   /**
@@ -72,6 +78,11 @@ public final class Endpoint {
 
   public EndpointInfo info() {
     return info;
+  }
+
+  /** Returns whether the endpoint is an ingress of another cluster. */
+  public boolean isRemoteCluster() {
+    return remoteCluster;
   }
 
   public NodeHealth health() {

@@ -13,8 +13,20 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record EndpointId(String node, long incarnation, int instance) {
 
+  private static final String REMOTE_PREFIX = "cluster/";
+
   /** Returns a non-zero hash of this identifier that is the same on every node. */
   public long hash() {
     return KeyHash.mix(KeyHash.of(node) ^ KeyHash.mix(incarnation + instance)) | 1;
+  }
+
+  /** Returns the ID of an ingress address of another cluster. */
+  public static EndpointId ofRemoteCluster(String cluster, String address) {
+    return new EndpointId(REMOTE_PREFIX + cluster + "/" + address, 0, 0);
+  }
+
+  /** Returns whether the endpoint is an ingress of another cluster. */
+  public boolean isRemoteCluster() {
+    return node.startsWith(REMOTE_PREFIX);
   }
 }

@@ -107,6 +107,11 @@ public interface RoutedCall {
     return false;
   }
 
+  /** Returns whether the call may be sent to another cluster. */
+  default boolean mayLeaveCluster() {
+    return false;
+  }
+
   /**
    * Creates a call that has no attributes and no previous attempts, and that is routed at the given
    * time.

@@ -2,6 +2,7 @@ package io.actormesh.router.balance;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
+import java.util.List;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -62,5 +63,15 @@ public interface Picker {
    */
   default double score(Endpoint endpoint, RoutedCall call) {
     return Double.NaN;
+  }
+
+  /** Returns the remote clusters that the call's traffic rule names as targets. */
+  default List<String> remoteClusters(RoutedCall call) {
+    return List.of();
+  }
+
+  /** Returns whether the call's traffic rule permits failover to another cluster. */
+  default boolean allowsFailover(RoutedCall call) {
+    return true;
   }
 }

@@ -1,9 +1,7 @@
 package io.actormesh.router.cluster;
 
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import static java.util.Objects.requireNonNull;
+
 import io.actormesh.membership.InstanceEntry;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
@@ -26,11 +24,14 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -56,6 +57,7 @@ public final class EndpointDirectory {
   private final Map<String, List<Endpoint>> additional = new HashMap<>();
 
   private volatile RegistrySnapshot latest;
+  private volatile RemoteEndpoints remote = RemoteEndpoints.NONE;
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
 
@@ -97,7 +99,12 @@ public final class EndpointDirectory {
    */
   public synchronized ExternalRoute addExternal(String service, Supplier<RouteSettings> settings) {
     ServiceRoute route =
-        new ServiceRoute(service, balancers, outlierDetectorFactory.apply(service), settings.get());
+        new ServiceRoute(
+            service,
+            balancers,
+            outlierDetectorFactory.apply(service),
+            settings.get(),
+            RemoteEndpoints.NONE);
     ExternalRoute external = new ExternalRoute(route, settings, callerLocality, nanoTime);
     externalRoutes.put(service, external);
     return external;
@@ -115,7 +122,9 @@ public final class EndpointDirectory {
 
   /** Returns the route that diagnostics show for a name; see {@link #isExternal}. */
   public ServiceRoute displayedRoute(String service) {
-    return isExternal(service) ? requireNonNull(externalRoutes.get(service)).route() : route(service);
+    return isExternal(service)
+        ? requireNonNull(externalRoutes.get(service)).route()
+        : route(service);
   }
 
   /**
@@ -177,6 +186,11 @@ public final class EndpointDirectory {
     routes.values().forEach(route -> refresh(route, now));
   }
 
+  /** Sets the source of the endpoints in other clusters. */
+  public void setRemoteEndpoints(RemoteEndpoints endpoints) {
+    remote = endpoints;
+  }
+
   /** Reloads the settings of a service. The new settings apply from the next pick. */
   public synchronized void reconfigure(String service) {
     ServiceRoute route = routes.get(service);
@@ -198,7 +212,8 @@ public final class EndpointDirectory {
                     name,
                     balancers,
                     outlierDetectorFactory.apply(name),
-                    settingsProvider.apply(name)));
+                    settingsProvider.apply(name),
+                    (cluster, target) -> remote.of(cluster, target)));
     refresh(route, TrackRecord.WARM);
     return route;
   }

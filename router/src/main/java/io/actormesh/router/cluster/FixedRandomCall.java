@@ -87,4 +87,9 @@ final class FixedRandomCall implements RoutedCall {
   public boolean repeatable() {
     return call.repeatable();
   }
+
+  @Override
+  public boolean mayLeaveCluster() {
+    return call.mayLeaveCluster();
+  }
 }

@@ -15,13 +15,16 @@ import java.util.List;
  * @param copies the rules that select the target endpoints of mirrored calls; evaluated before
  *     {@code rules}
  * @param groups the definitions of the endpoint groups that the rules refer to
+ * @param failoverClusters the clusters that receive calls if no local endpoint is usable, in order
+ *     of preference
  */
 public record RouteSettings(
     BalanceSettings balance,
     EjectionSettings ejection,
     List<TrafficRule> rules,
     List<TrafficRule> copies,
-    Groups groups) {
+    Groups groups,
+    List<String> failoverClusters) {
 
   /** The default settings. */
   public static final RouteSettings DEFAULTS =
@@ -31,5 +34,16 @@ public record RouteSettings(
   public RouteSettings {
     rules = List.copyOf(rules);
     copies = List.copyOf(copies);
+    failoverClusters = List.copyOf(failoverClusters);
+  }
+
+  /** Creates settings without failover to other clusters. */
+  public RouteSettings(
+      BalanceSettings balance,
+      EjectionSettings ejection,
+      List<TrafficRule> rules,
+      List<TrafficRule> copies,
+      Groups groups) {
+    this(balance, ejection, rules, copies, groups, List.of());
   }
 }

@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -50,13 +51,22 @@ public final class ServiceRoute {
   private final Balancers balancers;
   private final OutlierDetector outlierDetector;
   private final Queue<Runnable> changeListeners = new ConcurrentLinkedQueue<>();
+  private final RemoteRouting remote;
   private volatile Snapshot snapshot;
+
+  /**
+   * Whether the service was keyed or a singleton when it last had endpoints. Calls to such a
+   * service never leave the cluster.
+   */
+  private volatile boolean stateful;
 
   ServiceRoute(
       String service,
       Balancers balancers,
       OutlierDetector outlierDetector,
-      RouteSettings settings) {
+      RouteSettings settings,
+      RemoteEndpoints remoteEndpoints) {
+    this.remote = new RemoteRouting(service, remoteEndpoints, balancers.random());
     this.service = service;
     this.balancers = balancers;
     this.outlierDetector = outlierDetector;
@@ -86,7 +96,40 @@ public final class ServiceRoute {
       return probeTarget;
     }
     Optional<Endpoint> picked = current.picker().pick(call);
-    return current.singleton() ? unlessSilent(picked) : picked;
+    return current.singleton() ? unlessSilent(picked) : withFailover(current, picked, call);
+  }
+
+  /** Replaces a pick that is empty or not selectable with an endpoint of a failover cluster. */
+  private Optional<Endpoint> withFailover(
+      Snapshot current, Optional<Endpoint> picked, RoutedCall call) {
+    List<String> clusters = current.settings().failoverClusters();
+    if (clusters.isEmpty() || (picked.isPresent() && picked.get().selectable())) {
+      return picked;
+    }
+    boolean allowed = !stateful && call.mayLeaveCluster() && current.picker().allowsFailover(call);
+    return allowed ? remote.failOver(clusters, picked, call) : picked;
+  }
+
+  /**
+   * Returns the endpoints in other clusters to which the policy could send the call, including
+   * those that currently accept no calls.
+   */
+  public List<Endpoint> remoteEndpoints(RoutedCall call) {
+    if (stateful || !call.mayLeaveCluster()) {
+      return List.of();
+    }
+    Snapshot current = snapshot;
+    List<String> targets = current.picker().remoteClusters(call);
+    List<String> failover =
+        current.picker().allowsFailover(call) ? current.settings().failoverClusters() : List.of();
+    return targets.isEmpty() && failover.isEmpty()
+        ? List.of()
+        : remote.endpoints(Stream.concat(targets.stream(), failover.stream()));
+  }
+
+  /** Returns whether the service is known to be keyed or a singleton. */
+  public boolean isStateful() {
+    return stateful;
   }
 
   /**
@@ -138,6 +181,10 @@ public final class ServiceRoute {
       long latencyNanos,
       long retryAfterNanos,
       long nowNanos) {
+    if (endpoint.isRemoteCluster()) {
+      // The remote cluster balances its own instances and ejects its own outliers.
+      return;
+    }
     snapshot
         .balancing()
         .onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, nowNanos);
@@ -181,15 +228,19 @@ public final class ServiceRoute {
         current.partitionPicker() == null
             ? current.sessionEndpoints().find(call)
             : Optional.empty();
-    Optional<Endpoint> picked = bound.isPresent() ? bound : current.picker().pick(call);
+    Optional<Endpoint> local = bound.isPresent() ? bound : current.picker().pick(call);
+    Optional<Endpoint> picked = bound.isPresent() ? bound : withFailover(current, local, call);
     String rule = current.picker().rule(call);
     String decidingFactor = rule.isEmpty() ? current.balancing().description() : rule;
+    if (!picked.equals(local)) {
+      decidingFactor = "no local endpoint is usable, so the call fails over (failover.clusters)";
+    }
     return new Explanation(
         picked.map(Endpoint::label).orElse(""),
         bound.isPresent() ? "the session is bound to this endpoint" : decidingFactor,
         rule,
         outlierDetector.isInPanicMode(call.nowNanos()),
-        current.endpoints().endpoints().stream()
+        Stream.concat(current.endpoints().endpoints().stream(), remoteEndpoints(call).stream())
             .map(endpoint -> candidate(endpoint, call, current.picker()))
             .toList());
   }
@@ -202,7 +253,7 @@ public final class ServiceRoute {
         endpoint.info().version(),
         endpoint.info().weight(),
         exclusion(endpoint, call, picker),
-        picker.score(endpoint, call),
+        endpoint.isRemoteCluster() ? Double.NaN : picker.score(endpoint, call),
         endpoint.load().calls(call.nowNanos()));
   }
 
@@ -213,7 +264,9 @@ public final class ServiceRoute {
     if (call.tried(endpoint)) {
       return "already tried";
     }
-    return picker.admits(endpoint, call) ? "" : "excluded by a routing rule";
+    return endpoint.isRemoteCluster() || picker.admits(endpoint, call)
+        ? ""
+        : "excluded by a routing rule";
   }
 
   /** Ejects the endpoints that a quorum of calling nodes has reported as failing. */
@@ -291,6 +344,9 @@ public final class ServiceRoute {
       EndpointSet endpoints,
       boolean isSingleton) {
     PartitionPicker partitionPicker = PartitionPicker.of(endpoints);
+    if (isSingleton || !endpoints.endpoints().isEmpty()) {
+      stateful = isSingleton || partitionPicker != null;
+    }
     outlierDetector.update(
         // Ejection is disabled for keyed services, because no other endpoint can serve the keys of
         // a failing endpoint.
@@ -305,6 +361,7 @@ public final class ServiceRoute {
                 settings.groups(),
                 endpoints,
                 balancing::newPicker,
+                stateful ? null : cluster -> call -> remote.pick(cluster, call),
                 balancers.random())
             : partitionPicker;
     BiPredicate<Endpoint, RoutedCall> admitted = picker::admits;

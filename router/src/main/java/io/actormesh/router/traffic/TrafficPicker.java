@@ -1,10 +1,10 @@
 package io.actormesh.router.traffic;
 
-import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.balance.Picker;
+import io.actormesh.router.traffic.CompiledRule.Group;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +48,23 @@ public final class TrafficPicker implements Picker {
       EndpointSet endpoints,
       Function<EndpointSet, Picker> pickerFactory,
       RandomGenerator random) {
+    return of(mirrorRules, rules, groups, endpoints, pickerFactory, null, random);
+  }
+
+  /**
+   * Creates a picker whose rules may also send calls to other clusters.
+   *
+   * @param remotePickers returns the picker for a remote cluster; null if the service's calls must
+   *     stay in this cluster
+   */
+  public static Picker of(
+      List<TrafficRule> mirrorRules,
+      List<TrafficRule> rules,
+      Groups groups,
+      EndpointSet endpoints,
+      Function<EndpointSet, Picker> pickerFactory,
+      @Nullable Function<String, Picker> remotePickers,
+      RandomGenerator random) {
     Picker defaultPicker = pickerFactory.apply(endpoints);
     if (rules.isEmpty() && mirrorRules.isEmpty()) {
       return defaultPicker;
@@ -59,7 +76,14 @@ public final class TrafficPicker implements Picker {
     for (TrafficRule rule : allRules) {
       List<Group> ruleGroups = new ArrayList<>();
       for (String name : rule.split().keySet()) {
-        Selector selector = groups.find(name).orElse(null);
+        String cluster = ClusterTarget.remoteCluster(name).orElse(null);
+        if (cluster != null) {
+          ruleGroups.add(
+              remotePickers == null ? Group.UNKNOWN : Group.remote(remotePickers.apply(cluster)));
+          continue;
+        }
+        Selector selector =
+            name.equals(ClusterTarget.LOCAL) ? Selector.ALL : groups.find(name).orElse(null);
         ruleGroups.add(
             selector == null
                 ? Group.UNKNOWN
@@ -69,7 +93,9 @@ public final class TrafficPicker implements Picker {
                         selector, key -> pickerFactory.apply(subset(endpoints, key)))));
       }
       String description = describe(compiledRules.size() - mirrorRules.size(), rule);
-      compiledRules.add(new CompiledRule(rule, description, ruleGroups, defaultPicker, random));
+      compiledRules.add(
+          new CompiledRule(
+              rule, description, ruleGroups, defaultPicker, remotePickers != null, random));
     }
     return new TrafficPicker(compiledRules, defaultPicker);
   }
@@ -118,115 +144,28 @@ public final class TrafficPicker implements Picker {
   }
 
   @Override
+  public List<String> remoteClusters(RoutedCall call) {
+    CompiledRule matched = findRule(call);
+    return matched == null ? List.of() : matched.remoteClusters;
+  }
+
+  @Override
+  public boolean allowsFailover(RoutedCall call) {
+    CompiledRule matched = findRule(call);
+    return matched == null || matched.fallback != TrafficRule.Fallback.NONE;
+  }
+
+  @Override
   public double score(Endpoint endpoint, RoutedCall call) {
     return defaultPicker.score(endpoint, call);
   }
 
   private @Nullable CompiledRule findRule(RoutedCall call) {
     for (CompiledRule candidate : compiledRules) {
-      if (candidate.when.matches(call)) {
+      if (candidate.appliesTo(call)) {
         return candidate;
       }
     }
     return null;
-  }
-
-  private record Group(Selector selector, Picker picker) {
-
-    /**
-     * The placeholder for an undefined group name, which matches no endpoint. Policy validation
-     * normally rejects such names.
-     */
-    static final Group UNKNOWN = new Group(Selector.of("", "unknown"), call -> Optional.empty());
-  }
-
-  /** A traffic rule with its groups resolved to pickers. */
-  private static final class CompiledRule {
-
-    private final CallMatch when;
-    private final String description;
-    private final WeightedSplit split;
-    private final Group[] groups;
-    private final @Nullable CallAttribute key;
-    private final TrafficRule.Fallback fallback;
-    private final Picker defaultPicker;
-    private final RandomGenerator random;
-
-    CompiledRule(
-        TrafficRule rule,
-        String description,
-        List<Group> groups,
-        Picker defaultPicker,
-        RandomGenerator random) {
-      this.when = rule.when();
-      this.description = description;
-      this.split = new WeightedSplit(rule.split());
-      this.groups = groups.toArray(Group[]::new);
-      this.key = rule.key().orElse(null);
-      this.fallback = rule.fallback();
-      this.defaultPicker = defaultPicker;
-      this.random = random;
-    }
-
-    /**
-     * Picks an endpoint from the first group that has an endpoint that accepts new calls. If none
-     * of the rule's groups has such an endpoint, returns a last resort, such as a draining
-     * endpoint, or empty.
-     */
-    Optional<Endpoint> pick(RoutedCall call) {
-      long value = splitKey(call);
-      Optional<Endpoint> lastResort = Optional.empty();
-      long triedGroups = 0;
-      int maxGroups = fallback == TrafficRule.Fallback.NONE ? 1 : groups.length;
-      for (int i = 0; i < maxGroups; i++) {
-        int next = split.choose(value, triedGroups);
-        triedGroups |= 1L << next;
-        Optional<Endpoint> picked = groups[next].picker().pick(call);
-        if (picked.isPresent() && picked.get().selectable()) {
-          return picked;
-        }
-        lastResort = lastResort.isPresent() ? lastResort : picked;
-      }
-      return fallback == TrafficRule.Fallback.ANY
-          ? pickFromAllEndpoints(lastResort, call)
-          : lastResort;
-    }
-
-    private Optional<Endpoint> pickFromAllEndpoints(
-        Optional<Endpoint> lastResort, RoutedCall call) {
-      Optional<Endpoint> picked = defaultPicker.pick(call);
-      boolean selectable = picked.isPresent() && picked.get().selectable();
-      return selectable || lastResort.isEmpty() ? picked : lastResort;
-    }
-
-    boolean admits(Endpoint endpoint, RoutedCall call) {
-      return groups[split.choose(splitKey(call), 0)].selector().matches(endpoint.info());
-    }
-
-    boolean reaches(Endpoint endpoint, RoutedCall call) {
-      if (fallback == TrafficRule.Fallback.ANY) {
-        return true;
-      }
-      if (fallback == TrafficRule.Fallback.NONE && affinityHash(call) != 0) {
-        return admits(endpoint, call);
-      }
-      for (Group group : groups) {
-        if (group.selector().matches(endpoint.info())) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    private long splitKey(RoutedCall call) {
-      long hash = affinityHash(call);
-      return hash == 0 ? random.nextLong() : hash;
-    }
-
-    /** Returns the hash that determines the call's group, or 0 if the group is chosen at random. */
-    private long affinityHash(RoutedCall call) {
-      long hash = key == null ? call.key() : key.hash(call);
-      return hash == 0 ? call.session() : hash;
-    }
   }
 }
