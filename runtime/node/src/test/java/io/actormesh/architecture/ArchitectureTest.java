@@ -108,6 +108,8 @@ class ArchitectureTest {
               "io.actormesh.runtime.stream..",
               "io.actormesh.runtime.ingress.http..",
               "io.actormesh.runtime.ingress.connection..",
+              "io.actormesh.runtime.ingress.cluster..",
+              "io.actormesh.runtime.remote..",
               "io.actormesh.runtime.node..")
           .should()
           .dependOnClassesThat()

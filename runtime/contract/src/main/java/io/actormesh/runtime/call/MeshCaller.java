@@ -13,6 +13,7 @@ public final class MeshCaller {
 
   private static final String INGRESS = "ingress@";
   private static final String MIRROR = "mirror@";
+  private static final String REMOTE = "cluster@";
 
   private MeshCaller() {}
 
@@ -49,5 +50,20 @@ public final class MeshCaller {
    */
   public static boolean isBuiltIn(String caller) {
     return isIngress(caller) || isMirror(caller);
+  }
+
+  /** Returns the name under which a caller in another cluster appears in this cluster. */
+  public static String remote(String cluster, String caller) {
+    return REMOTE + cluster + "/" + caller;
+  }
+
+  /** Returns whether the caller is in another cluster. */
+  public static boolean isRemote(String caller) {
+    return caller.startsWith(REMOTE);
+  }
+
+  /** Returns {@code cluster/caller} for a name that {@link #remote} returned. */
+  public static String remotePath(String caller) {
+    return caller.substring(REMOTE.length());
   }
 }

@@ -166,6 +166,17 @@ public final class Operation<C> {
   }
 
   /**
+   * Returns whether the operation can be called in another cluster, which requires that it has no
+   * actor references and no streams.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean canCrossClusters() {
+    return !usesReferences && !streamsReply() && !streamsArgument();
+  }
+
+  /**
    * Returns whether exposing the service gives this operation a default HTTP route.
    *
    * @hidden

@@ -51,6 +51,7 @@ final class AccessEvaluation {
       boolean matched =
           rule.callers().stream()
               .filter(pattern -> !rule.allow() || isNodeNameAuthorized(pattern, node))
+              .filter(pattern -> !rule.allow() || !describesForwarder(pattern, caller))
               .anyMatch(pattern -> matches(pattern, node, caller, groups));
       List<CallerPattern> identities =
           matched
@@ -73,7 +74,24 @@ final class AccessEvaluation {
 
   /** Returns whether the node's certificate authorizes it to call as {@code caller}. */
   private static boolean isCallerAuthorized(PeerIdentity node, String caller) {
-    return MeshCaller.isBuiltIn(caller) ? node.mayBeIngress() : node.mayActAs(caller);
+    return (MeshCaller.isBuiltIn(caller) || MeshCaller.isRemote(caller)) ? node.mayBeIngress()
+        : node.mayActAs(caller);
+  }
+
+  /**
+   * Returns whether the pattern describes the local node that forwarded a call from another
+   * cluster. A remote caller does not inherit the permissions of that node.
+   */
+  private static boolean describesForwarder(CallerPattern pattern, String caller) {
+    return switch (pattern.kind()) {
+      case NODE, GROUP, CERTIFICATE -> MeshCaller.isRemote(caller);
+      default -> false;
+    };
+  }
+
+  private static boolean matchesCluster(CallerPattern pattern, String caller) {
+    String path = MeshCaller.remotePath(caller);
+    return pattern.covers(path) || pattern.covers(path.split("/", 2)[0]);
   }
 
   /**
@@ -104,8 +122,9 @@ final class AccessEvaluation {
         "no rule in the service's access.rules allows the call, and access.default is "
             + setting
             + ". To allow the call, add { allow = [\""
-            + kind
-            + caller
+            + (MeshCaller.isRemote(caller)
+                ? "cluster:" + MeshCaller.remotePath(caller)
+                : kind + caller)
             + "\"], operations = ["
             + operation
             + "] } to access.rules.";
@@ -133,7 +152,9 @@ final class AccessEvaluation {
     return switch (pattern.kind()) {
       case ANYONE -> true;
       case INGRESS -> MeshCaller.isIngress(caller);
-      case SERVICE -> !MeshCaller.isBuiltIn(caller) && pattern.covers(caller);
+      case CLUSTER -> MeshCaller.isRemote(caller) && matchesCluster(pattern, caller);
+      case SERVICE ->
+          !MeshCaller.isBuiltIn(caller) && !MeshCaller.isRemote(caller) && pattern.covers(caller);
       case NODE -> pattern.covers(node.name());
       case GROUP -> groups.test(pattern.value());
       case CERTIFICATE -> node.identity().certificate().stream().anyMatch(pattern::covers);

@@ -12,6 +12,7 @@ import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.link.RemoteFailure;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,32 @@ public record AttemptFailure(
       case FAILED, STOPPED -> Evidence.FAILED;
       default -> Evidence.FINAL;
     };
+  }
+
+  /** Creates a failure that another cluster reported. */
+  static AttemptFailure of(RemoteFailure failure) {
+    return new AttemptFailure(
+        failure.code(),
+        failure.started(),
+        evidence(failure),
+        failure.message(),
+        failure.phase(),
+        failure.retryAfter(),
+        failure.limit());
+  }
+
+  private static Evidence evidence(RemoteFailure failure) {
+    Evidence ifNotStarted =
+        switch (failure.code()) {
+          case NO_ROUTE, DRAINING -> Evidence.LEAVING;
+          case UNKNOWN_SERVICE, UNKNOWN_OPERATION, INCOMPATIBLE -> Evidence.UNSUPPORTED;
+          case QUEUE_FULL, OVERLOADED, CALLER_LIMIT, INGRESS_LIMIT, NO_CREDIT -> Evidence.REFUSED;
+          case ENDPOINT_LOST -> Evidence.UNSENT;
+          default -> Evidence.FINAL;
+        };
+    return failure.started() == Started.NO || ifNotStarted == Evidence.FINAL
+        ? ifNotStarted
+        : Evidence.MAY_HAVE_RUN;
   }
 
   /** Creates a failure for an attempt that the link could not complete. */

@@ -5,6 +5,7 @@ import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.diagnostics.CallSpan;
@@ -314,6 +315,17 @@ public final class Call<C> implements LimitedCall, Work {
         && earlierAttempts == 0
         && history.attempts() + 1 < policy.maxAttempts()
         && !isArgumentConsumed();
+  }
+
+  /**
+   * {@inheritDoc} A call that arrived from another cluster never leaves again, which prevents
+   * loops.
+   */
+  @Override
+  public boolean mayLeaveCluster() {
+    return target.operation().canCrossClusters()
+        && !MeshCaller.isRemote(caller)
+        && !MeshCaller.isMirror(caller);
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.link.RemoteFailure;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.stream.MeshSources;
 import io.actormesh.runtime.stream.StreamFailures;
@@ -293,6 +294,11 @@ public final class CallAttempt<C> extends OutboundCall {
   protected void onRefused(Refusal refusal, LoadReport load) {
     recordLoad(load);
     fail(AttemptFailure.of(refusal));
+  }
+
+  @Override
+  protected void onRemoteFailure(RemoteFailure failure) {
+    fail(AttemptFailure.of(failure));
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,7 @@ public final class NoEndpointFailure {
       String restriction = call.target.route().restriction(call);
       String message =
           restriction.isEmpty() ? describe(call, endpoints) : restriction + NO_MATCHING_ENDPOINT;
+      message += describeRemote(call);
       message += extraMessage.isEmpty() ? "" : " " + extraMessage;
       if (limit == null) {
         call.fail(FailureCode.NO_ROUTE, Started.NO, message, RETRY_AFTER);
@@ -60,5 +64,24 @@ public final class NoEndpointFailure {
             .map(endpoint -> endpoint.label() + " (" + endpoint.exclusion() + ")")
             .collect(Collectors.joining(", "))
         + ".";
+  }
+
+  /** Explains why the call was not sent to a cluster that the policy names. */
+  private static String describeRemote(Call<?> call) {
+    List<Endpoint> remote = call.target.route().remoteEndpoints(call);
+    if (!remote.isEmpty()) {
+      return remote.stream()
+          .map(endpoint -> endpoint.label() + " (" + endpoint.exclusion() + ")")
+          .collect(Collectors.joining(", ", " No remote cluster is available: ", "."));
+    }
+    if (call.service.traffic().failoverClusters().isEmpty()) {
+      return "";
+    }
+    if (MeshCaller.isRemote(call.caller)) {
+      return " A call from another cluster does not fail over again.";
+    }
+    return call.target.operation().canCrossClusters()
+        ? ""
+        : " An operation with actor references or streams does not fail over to another cluster.";
   }
 }

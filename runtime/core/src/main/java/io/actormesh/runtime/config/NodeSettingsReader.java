@@ -68,6 +68,7 @@ final class NodeSettingsReader {
     ConsulKeys.check(root.section("consul"));
     ExternalKeys.check(root.section("external"));
     KeyedKeys.check(root.section("keyed"));
+    RemoteClusterKeys.check(root.section("remote-clusters"));
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
     NodeSettings.Node node = node(root.section("node"), cluster, profile);
     NodeSettings.Cluster clusterSettings = cluster(cluster, root.section("discovery"), node.host());

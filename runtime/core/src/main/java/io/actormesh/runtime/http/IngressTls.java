@@ -6,13 +6,16 @@ import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides TLS engines for HTTP servers. Only TLS 1.2 and 1.3 with forward secrecy and
@@ -40,13 +43,25 @@ public final class IngressTls {
   private final String[] applicationProtocols;
   private final ReloadingCredentials credentials;
   private final Supplier<SSLContext> context;
+  private final boolean requestClientCertificate;
 
-  private IngressTls(TlsSettings settings, boolean http2, ReloadingCredentials credentials) {
+  private IngressTls(
+      TlsSettings settings,
+      boolean http2,
+      ReloadingCredentials credentials,
+      @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
     this.settings = settings;
     this.applicationProtocols =
         http2 ? new String[] {"h2", "http/1.1", "http/1.0"} : new String[] {"http/1.1", "http/1.0"};
     this.credentials = credentials;
-    this.context = credentials.derived(Credentials::context);
+    this.requestClientCertificate = clientAuthorities != null;
+    this.context =
+        credentials.derived(
+            loaded ->
+                clientAuthorities == null
+                    ? loaded.context()
+                    : loaded.context(
+                        new TrustManager[] {new DeferredClientTrust(clientAuthorities)}));
   }
 
   /**
@@ -72,11 +87,28 @@ public final class IngressTls {
    */
   public static IngressTls load(
       String purpose, TlsSettings settings, boolean http2, InstantSource clock) {
+    return load(purpose, settings, http2, clock, null);
+  }
+
+  /**
+   * Loads the files for a server that requests an optional client certificate, without validating
+   * it.
+   *
+   * @param clientAuthorities the authorities to name in the request, or null to request no
+   *     certificate
+   */
+  public static IngressTls load(
+      String purpose,
+      TlsSettings settings,
+      boolean http2,
+      InstantSource clock,
+      @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
     try {
       return new IngressTls(
           settings,
           http2,
-          ReloadingCredentials.load(purpose, files(settings), settings.warnBefore(), clock));
+          ReloadingCredentials.load(purpose, files(settings), settings.warnBefore(), clock),
+          clientAuthorities);
     } catch (TlsFileException e) {
       throw new IllegalStateException(e.describe(SECTION), e);
     }
@@ -94,6 +126,7 @@ public final class IngressTls {
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(CIPHERS);
     parameters.setUseCipherSuitesOrder(true);
+    parameters.setWantClientAuth(requestClientCertificate);
     parameters.setApplicationProtocols(applicationProtocols);
     engine.setSSLParameters(parameters);
     return engine;

@@ -107,4 +107,14 @@ final class CallCompletion {
         call.key().operation(),
         thrown);
   }
+
+  static void failedRemotely(OutboundCall call, RemoteFailure failure) {
+    if (tryComplete(call)) {
+      try {
+        call.onRemoteFailure(failure);
+      } catch (RuntimeException thrown) {
+        logCallbackFailure(call, thrown);
+      }
+    }
+  }
 }

@@ -153,4 +153,9 @@ public abstract class OutboundCall extends OutboundSlot {
    *     was definitely not started
    */
   protected abstract void onFailed(LinkFailure failure, boolean mayHaveRun, String detail);
+
+  /** Called instead of {@link #onRefused} when another cluster reports that the call failed. */
+  protected void onRemoteFailure(RemoteFailure failure) {
+    onRefused(Refusal.of(RefusalReason.INTERNAL, failure.message()), LoadReport.NONE);
+  }
 }

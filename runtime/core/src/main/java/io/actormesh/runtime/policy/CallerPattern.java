@@ -35,12 +35,17 @@ public record CallerPattern(Kind kind, String value) {
     /** Matches a group of the calling node, or a label such as {@code zone:eu-1}. */
     GROUP,
     /** Matches a name in the calling node's certificate. */
-    CERTIFICATE;
+    CERTIFICATE,
+    /**
+     * Matches a remote cluster, as in {@code east}, or one of its callers, as in {@code
+     * east/orders}.
+     */
+    CLUSTER;
 
     private boolean takesValue() {
       return switch (this) {
         case ANYONE, ANONYMOUS, AUTHENTICATED, INGRESS -> false;
-        case IDENTITY, SERVICE, NODE, GROUP, CERTIFICATE -> true;
+        case IDENTITY, SERVICE, NODE, GROUP, CERTIFICATE, CLUSTER -> true;
       };
     }
   }
@@ -50,7 +55,7 @@ public record CallerPattern(Kind kind, String value) {
   static final TextRule RULE =
       new TextRule(
           "anyone, anonymous, authenticated, ingress, identity:<name>, service:<name>, node:<name>,"
-              + " group:<group> or certificate:<name>",
+              + " group:<group>, certificate:<name> or cluster:<name>",
           text -> parse(text).isPresent());
 
   static Optional<CallerPattern> parse(String text) {

@@ -44,6 +44,8 @@ public final class ConfiguredPolicies implements Policies {
   private volatile Consumer<String> listener = service -> {};
   private volatile Set<String> headers;
   private boolean faultsForbidden;
+  private Predicate<String> stateful = service -> false;
+  private final Map<String, Set<String>> localOperations = new ConcurrentHashMap<>();
 
   private ConfiguredPolicies(Config files, PolicyConfig config) {
     this.files = files;
@@ -176,6 +178,7 @@ public final class ConfiguredPolicies implements Policies {
     }
     Findings findings = new Findings();
     PolicyCheck.check(policy, config.groups(), findings);
+    findings.addAll(ClusterRules.unknownClusters(policy, config.clusters()));
     if (faultsForbidden && !policy.traffic().faults().isEmpty()) {
       findings.add(
           PolicyConfig.faultError("actormesh.services." + service + "." + FaultRules.KEY, ""));
@@ -303,6 +306,7 @@ public final class ConfiguredPolicies implements Policies {
       findings.addAll(entry.contractErrors(next));
       findings.addAll(entry.unsafeMirrors(next));
     }
+    checkClusterRules(next, findings);
     return next;
   }
 
@@ -396,5 +400,31 @@ public final class ConfiguredPolicies implements Policies {
         : requireNonNull(
             entries.computeIfAbsent(
                 service, name -> new KnownService(config.resolve(name, Map.of()))));
+  }
+
+  /**
+   * Registers the calls that cannot be sent to another cluster, and checks the current policies
+   * against them. Later policy changes are checked in the same way.
+   *
+   * @param statefulServices tests whether a service is keyed or a singleton
+   * @param operations the operations with actor references or streams, by service
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public synchronized void keepLocal(
+      Predicate<String> statefulServices, Map<String, Set<String>> operations, Findings findings) {
+    stateful = stateful.or(statefulServices);
+    localOperations.putAll(operations);
+    checkClusterRules(config, findings);
+  }
+
+  private void checkClusterRules(PolicyConfig next, Findings findings) {
+    if (!next.clusters().isEmpty()) {
+      for (String service : next.services()) {
+        findings.addAll(
+            next.clusterFindings(
+                service, stateful.test(service), localOperations.getOrDefault(service, Set.of())));
+      }
+    }
   }
 }

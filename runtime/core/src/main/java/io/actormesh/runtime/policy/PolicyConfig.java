@@ -5,6 +5,7 @@ import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NearestKey;
+import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.config.StrictConfig;
 import io.actormesh.runtime.policy.EffectivePolicy.Level;
 import java.util.ArrayList;
@@ -26,12 +27,15 @@ final class PolicyConfig {
   private final SettingsLayer defaults;
   private final Map<String, ServiceLayers> services;
   private final Groups groups;
+  private final Set<String> clusters;
 
   private PolicyConfig(
       StrictConfig root,
       SettingsLayer defaults,
       Map<String, ServiceLayers> services,
-      Groups groups) {
+      Groups groups,
+      Set<String> clusters) {
+    this.clusters = clusters;
     this.root = root;
     this.defaults = defaults;
     this.services = services;
@@ -45,6 +49,8 @@ final class PolicyConfig {
     SettingsLayer defaults = SettingsLayer.read(section, ServiceLayers.KEYS, Level.DEFAULT);
     PolicyCheck.checkConflicts(section, defaults, defaults);
     TrafficGroups.check(section, defaults, groups);
+    Set<String> clusters = RemoteClusterSettings.callable(config);
+    ClusterRules.checkNames(section, defaults, clusters);
     Map<String, ServiceLayers> services = new TreeMap<>();
     for (String name : root.names()) {
       if (!name.equals(DEFAULT)) {
@@ -52,11 +58,26 @@ final class PolicyConfig {
         PolicyCheck.checkConflicts(root.section(name), layers.service(), defaults);
         PolicyCheck.checkUnused(root.section(name), layers.service(), defaults, findings);
         TrafficGroups.check(root.section(name), layers.service(), groups);
+        ClusterRules.checkNames(root.section(name), layers.service(), clusters);
         services.put(name, layers);
       }
     }
     root.rejectUnknownKeys();
-    return new PolicyConfig(root, defaults, services, groups);
+    return new PolicyConfig(root, defaults, services, groups, clusters);
+  }
+
+  /** Returns the remote clusters that this node can call. */
+  Set<String> clusters() {
+    return clusters;
+  }
+
+  /** Checks the settings of a service that send calls to other clusters. */
+  List<Finding> clusterFindings(String service, boolean stateful, Set<String> localOperations) {
+    return ClusterRules.checkService(
+        root.section(service),
+        resolve(service, Map.of()).policy().traffic(),
+        stateful,
+        localOperations);
   }
 
   /** Returns the default policy and the policy of each configured service. */

@@ -121,7 +121,8 @@ public record ServicePolicy(
         ejection,
         traffic.routes(),
         traffic.mirrors().stream().map(MirrorRule::route).toList(),
-        groups);
+        groups,
+        traffic.failoverClusters());
   }
 
   /** Returns the policy of an operation. */

@@ -31,8 +31,15 @@ final class TrafficKeys {
   static final PolicyKey<ServicePolicy, String> HEADER =
       header("session.header", p -> p.traffic().session().header());
 
+  static final PolicyKey<ServicePolicy, List<String>> FAILOVER =
+      new PolicyKey<>(
+          "failover.clusters",
+          (section, key) -> section.stringList(key, TextRule.NAME),
+          p -> p.traffic().failoverClusters(),
+          names -> names);
+
   static final List<PolicyKey<ServicePolicy, ?>> ALL =
-      List.of(ROUTES, FAULTS, MIRRORS, PRIORITIES, COOKIE, HEADER);
+      List.of(ROUTES, FAILOVER, FAULTS, MIRRORS, PRIORITIES, COOKIE, HEADER);
 
   private TrafficKeys() {}
 
@@ -42,7 +49,8 @@ final class TrafficKeys {
         layer.get(FAULTS),
         layer.get(MIRRORS),
         layer.get(PRIORITIES),
-        new SessionPolicy(layer.get(COOKIE), layer.get(HEADER)));
+        new SessionPolicy(layer.get(COOKIE), layer.get(HEADER)),
+        layer.get(FAILOVER));
   }
 
   private static PolicyKey<ServicePolicy, String> header(

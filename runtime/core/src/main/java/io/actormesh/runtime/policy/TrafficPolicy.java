@@ -21,13 +21,16 @@ import org.jspecify.annotations.Nullable;
  * @param mirrors the rules that send a copy of matching calls to other endpoints
  * @param priorities the rules that set the priority of matching calls
  * @param session the session affinity policy for clients of the ingress
+ * @param failoverClusters the remote clusters that receive calls if no local endpoint is usable, in
+ *     order of preference
  */
 public record TrafficPolicy(
     List<TrafficRule> routes,
     List<FaultRule> faults,
     List<MirrorRule> mirrors,
     List<PriorityRule> priorities,
-    SessionPolicy session) {
+    SessionPolicy session,
+    List<String> failoverClusters) {
 
   /** A policy without rules or session affinity. */
   public static final TrafficPolicy NONE =
@@ -38,6 +41,17 @@ public record TrafficPolicy(
     faults = List.copyOf(faults);
     mirrors = List.copyOf(mirrors);
     priorities = List.copyOf(priorities);
+    failoverClusters = List.copyOf(failoverClusters);
+  }
+
+  /** Creates a policy without failover to other clusters. */
+  public TrafficPolicy(
+      List<TrafficRule> routes,
+      List<FaultRule> faults,
+      List<MirrorRule> mirrors,
+      List<PriorityRule> priorities,
+      SessionPolicy session) {
+    this(routes, faults, mirrors, priorities, session, List.of());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.actormesh.runtime.policy;
 
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.traffic.CallMatch;
+import io.actormesh.router.traffic.ClusterTarget;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.router.traffic.TrafficRule;
 import io.actormesh.router.traffic.TrafficRule.Fallback;
@@ -94,7 +95,7 @@ final class TrafficRules {
     for (int i = 0; rules.size() == sections.size() && i < rules.size(); i++) {
       StrictConfig rule = sections.get(i);
       rules.get(i).split().keySet().stream()
-          .filter(name -> groups.find(name).isEmpty())
+          .filter(name -> !ClusterTarget.isCluster(name) && groups.find(name).isEmpty())
           .forEach(
               name -> TrafficGroups.reportUnknown(rule, rule.has(TO) ? TO : SPLIT, name, groups));
     }

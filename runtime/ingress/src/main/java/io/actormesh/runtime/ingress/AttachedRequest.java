@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -12,6 +13,7 @@ import io.actormesh.runtime.ingress.stream.OpenStream;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jetbrains.annotations.ApiStatus;
@@ -204,5 +206,30 @@ public final class AttachedRequest {
    */
   public void recordGrpcStatus(GrpcStatus status) {
     exchange.grpcStatus = status;
+  }
+
+  /**
+   * Reads the whole body within the ingress's size limit, body timeout and memory budget.
+   *
+   * @throws InvalidRequestException if the declared length exceeds the limit or the budget
+   */
+  public CompletionStage<byte[]> readBody() {
+    int limit = context.settings().requests().maxBody();
+    if (http().entity().getContentLengthOption().orElse(0) > limit) {
+      throw new InvalidRequestException(RequestBody.tooLarge(limit));
+    }
+    return context
+        .bodies
+        .readFully(exchange)
+        .thenApply(
+            body -> {
+              onBodyRead(body.length);
+              return body;
+            });
+  }
+
+  /** Returns the report in which a call records its attempts for the access log, or null. */
+  public @Nullable CallReport report() {
+    return exchange.record == null ? null : exchange.record.report;
   }
 }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
+import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
@@ -193,16 +194,27 @@ public final class Ingress {
                 routes, streams, bodies, messages, completion, streamResponses, webSockets),
             attached,
             application);
+    ClusterIngress clusters =
+        extensions.stream()
+            .filter(ClusterIngress.class::isInstance)
+            .map(ClusterIngress.class::cast)
+            .findAny()
+            .orElse(null);
     Optional<IngressTls> tls =
         settings
             .listener()
             .tls()
             .map(
                 files ->
-                    IngressTls.load("ingress", files, settings.listener().http2(), wiring.clock()));
+                    IngressTls.load(
+                        "ingress",
+                        files,
+                        settings.listener().http2(),
+                        wiring.clock(),
+                        clusters == null ? null : clusters::clientAuthorities));
     HttpServerContext server =
         new HttpServerContext(
-            ingress::handle,
+            clusters == null ? ingress::handle : clusters.withHealthChecks(ingress::handle),
             settings.listener().http2(),
             settings.http().h2cUpgrade(),
             tls.<Supplier<SSLEngine>>map(loaded -> loaded::newEngine).orElse(null),

@@ -182,7 +182,9 @@ public final class RequestBody {
             body -> {
               permits.acquire(exchange);
               Route<?> route = exchange.route;
-              if (body.length > 0 && (route == null || route.method().takesBody())) {
+              if (body.length > 0
+                  && exchange.attached == null
+                  && (route == null || route.method().takesBody())) {
                 checkJson(exchange.request.entity(), exchange.head);
               }
               return decompressAndReserve(exchange, body);

@@ -76,6 +76,7 @@ final class AdminStart implements AdminPort {
     checks.addWarningSource("services", node.hosting().planned()::warnings);
     checks.addWarningSource("external", node.externals()::warnings);
     checks.addWarningSource("consul", registrations::warnings);
+    checks.addWarningSource("remote-clusters", node.remoteClusters()::warnings);
     Optional<ServerTls> tls = startTls();
     tls.filter(serverTls -> hasDedicatedCertificate())
         .ifPresent(serverTls -> checks.addWarningSource("admin-port", serverTls::warnings));

@@ -9,14 +9,19 @@ import io.actormesh.runtime.ingress.Ingress;
 import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.ingress.cluster.ClusterIngress;
+import io.actormesh.runtime.ingress.cluster.Exports;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.remote.ExportState;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -44,16 +49,18 @@ final class IngressStart {
             service -> plan.policies().of(service).current().traffic().session(),
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.ticker()));
+    Optional<ClusterIngress> clusters = clusterIngress(node);
     return Ingress.start(
             node.system(),
             settings(plan),
             plan.exposed(),
             NodeRouteContext.createRoutes(node),
+            clusters.stream().toList(),
             wiring)
         .thenApply(
             ingress -> {
               ingress.memoryBudgets().forEach(node.metrics()::addMemoryBudget);
-              return new OpenIngress(ingress);
+              return new OpenIngress(ingress, clusters);
             });
   }
 
@@ -105,7 +112,8 @@ final class IngressStart {
         .map(operation -> policy.operation(operation.name()).deadline());
   }
 
-  private record OpenIngress(Ingress ingress) implements IngressPort {
+  private record OpenIngress(Ingress ingress, Optional<ClusterIngress> clusters)
+      implements IngressPort {
 
     @Override
     public int port() {
@@ -114,7 +122,9 @@ final class IngressStart {
 
     @Override
     public List<String> warnings() {
-      return ingress.warnings();
+      List<String> warnings = new ArrayList<>(ingress.warnings());
+      clusters.ifPresent(remote -> warnings.addAll(remote.warnings()));
+      return warnings;
     }
 
     @Override
@@ -131,5 +141,20 @@ final class IngressStart {
     public CompletionStage<Done> terminate(Duration hardDeadline) {
       return ingress.terminate(hardDeadline);
     }
+  }
+
+  /** Returns the extension that serves other clusters, or empty if none may call this cluster. */
+  private static Optional<ClusterIngress> clusterIngress(NodeParts node) {
+    RemoteClusterPlan remote = node.plan().remoteClusters();
+    if (remote.callers().isEmpty()) {
+      return Optional.empty();
+    }
+    Exports exports =
+        new Exports(
+            remote.callers(),
+            remote.exported(),
+            service -> ExportState.of(node.endpoints().route(service)),
+            node.plan().policies());
+    return Optional.of(new ClusterIngress(exports, InstantSource.system(), node.ticker()));
   }
 }

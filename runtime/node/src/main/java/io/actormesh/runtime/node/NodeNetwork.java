@@ -50,6 +50,7 @@ final class NodeNetwork {
   private final CallerEvidence evidence;
   private final HostingAuthorization authorization;
   private final LinkDirectory links;
+  private final NodeRemoteClusters remoteClusters;
   private final PolicyController controller;
 
   /**
@@ -100,6 +101,7 @@ final class NodeNetwork {
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
             node.ticker()::nowNanos);
     plan.policies().onChange(endpoints::reconfigure);
+    this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, started);
     this.evidence = new CallerEvidence(endpoints);
     this.authorization = new HostingAuthorization(endpoints, node.callbacks().executor());
     this.links =
@@ -245,6 +247,10 @@ final class NodeNetwork {
 
   HostingAuthorization authorization() {
     return authorization;
+  }
+
+  NodeRemoteClusters remoteClusters() {
+    return remoteClusters;
   }
 
   LinkDirectory links() {

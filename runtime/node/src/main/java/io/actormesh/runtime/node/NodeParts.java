@@ -179,6 +179,10 @@ final class NodeParts {
     return network.links();
   }
 
+  NodeRemoteClusters remoteClusters() {
+    return network.remoteClusters();
+  }
+
   PolicyController controller() {
     return network.controller();
   }

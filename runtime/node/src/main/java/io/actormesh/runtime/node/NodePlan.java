@@ -61,6 +61,7 @@ public record NodePlan(
     List<HttpRoutes> httpRoutes,
     Map<String, Map<String, HealthCheck>> checks,
     StoredState state,
+    RemoteClusterPlan remoteClusters,
     List<Finding> warnings,
     @Nullable OpenTelemetry openTelemetry) {
 
@@ -136,6 +137,8 @@ public record NodePlan(
         declared.stream()
             .filter(hosting -> settings.node().services().includes(hosting.contract().name()))
             .toList();
+    RemoteClusterPlan remoteClusters =
+        RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
     StoredState state = StoredState.of(hostings, readTypes, settings, application, findings);
     findings.throwIfAny();
     return new NodePlan(
@@ -148,6 +151,7 @@ public record NodePlan(
         List.copyOf(httpRoutes),
         checks,
         state,
+        remoteClusters,
         findings.warnings(),
         openTelemetry);
   }

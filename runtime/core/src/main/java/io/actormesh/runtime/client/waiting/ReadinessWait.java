@@ -3,6 +3,7 @@ package io.actormesh.runtime.client.waiting;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.resilience.Failover.Evidence;
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.NoEndpointFailure;
@@ -31,7 +32,11 @@ public final class ReadinessWait implements EndpointWaitRule {
   public boolean shouldWait(Call<?> call, EndpointSet endpoints) {
     AttemptFailure last = call.history.lastFailure();
     boolean unsupported = last != null && last.evidence() == Evidence.UNSUPPORTED;
-    return !unsupported && !isUnhosted(call, endpoints) && !hasEligibleEndpoint(call, endpoints);
+    // A call from another cluster waits in its own cluster, which may have other targets.
+    return !unsupported
+        && !MeshCaller.isRemote(call.caller)
+        && !isUnhosted(call, endpoints)
+        && !hasEligibleEndpoint(call, endpoints);
   }
 
   /**
@@ -113,6 +118,11 @@ public final class ReadinessWait implements EndpointWaitRule {
       if (acceptsCalls(endpoint)
           && !call.history.failedPermanentlyOn(endpoint)
           && call.target.route().canReach(endpoint, call)) {
+        return true;
+      }
+    }
+    for (Endpoint endpoint : call.target.route().remoteEndpoints(call)) {
+      if (acceptsCalls(endpoint) && !call.history.failedPermanentlyOn(endpoint)) {
         return true;
       }
     }

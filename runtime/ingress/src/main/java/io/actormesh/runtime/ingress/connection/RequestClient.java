@@ -4,6 +4,7 @@ import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ public final class RequestClient {
   private final List<UnreadResponse> unread = new ArrayList<>(0);
   private final BufferAccount buffers;
   private boolean disconnected;
+  private @Nullable SSLSession tlsSession;
 
   /** Written on the event loop before the request is passed to the handler. */
   private @Nullable String contentType;
@@ -131,5 +133,16 @@ public final class RequestClient {
       unread.clear();
     }
     abandoned.forEach(UnreadResponse::abandon);
+  }
+
+  /**
+   * Returns the TLS session of the connection, or null. Its client certificate is not validated.
+   */
+  public @Nullable SSLSession tlsSession() {
+    return tlsSession;
+  }
+
+  public void setTlsSession(@Nullable SSLSession session) {
+    tlsSession = session;
   }
 }

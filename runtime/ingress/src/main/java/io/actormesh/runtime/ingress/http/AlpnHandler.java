@@ -20,6 +20,7 @@ final class AlpnHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+      connection.setTlsSession(engine.getSession());
       if (ApplicationProtocolNames.HTTP_2.equals(engine.getApplicationProtocol())) {
         connection.addHttp2();
       } else {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
   private final InetSocketAddress peer;
   private InetSocketAddress clientAddress;
   private boolean admitted;
+  private @Nullable SSLSession tlsSession;
 
   HttpConnection(
       HttpServerContext context,
@@ -59,6 +61,15 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
 
   ClientConnection client() {
     return client;
+  }
+
+  /** Returns the TLS session, or null if the connection is not encrypted. */
+  @Nullable SSLSession tlsSession() {
+    return tlsSession;
+  }
+
+  void setTlsSession(SSLSession session) {
+    tlsSession = session;
   }
 
   CompletableFuture<Done> closed() {

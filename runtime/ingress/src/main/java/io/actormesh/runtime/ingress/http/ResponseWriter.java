@@ -55,6 +55,7 @@ final class ResponseWriter {
     this.client = connection.client();
     this.requestClient = new RequestClient(client.buffers(), output.loop());
     this.output = output;
+    requestClient.setTlsSession(connection.tlsSession());
   }
 
   /** Returns the {@link RequestClient}, which is attached to the request as an attribute. */

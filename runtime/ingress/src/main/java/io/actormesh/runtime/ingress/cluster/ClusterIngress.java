@@ -1,0 +1,118 @@
+package io.actormesh.runtime.ingress.cluster;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.RemoteClusterSettings;
+import io.actormesh.runtime.ingress.AttachedRoute;
+import io.actormesh.runtime.ingress.IngressContext;
+import io.actormesh.runtime.ingress.IngressExtension;
+import io.actormesh.runtime.ingress.RequestExchange;
+import io.actormesh.runtime.ingress.RouteMatcher;
+import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.remote.ClusterProtocol;
+import io.actormesh.runtime.remote.ExportState;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** The extension of the ingress that serves the calls and health checks of other clusters. */
+public final class ClusterIngress implements IngressExtension {
+
+  private static final RawHeader VERSION = RawHeader.create(ClusterProtocol.VERSION_HEADER, "1");
+
+  private final Exports exports;
+  private final TrustedClusters trusted;
+  private volatile boolean draining;
+
+  /** Loads the certificate authorities of the remote clusters. */
+  public ClusterIngress(Exports exports, InstantSource clock, Ticker ticker) {
+    this.exports = exports;
+    this.trusted = new TrustedClusters(exports.clusters(), clock, ticker);
+  }
+
+  @Override
+  public RouteMatcher start(IngressContext context) {
+    trusted.watch(context.system());
+    ClusterCallRoute calls = new ClusterCallRoute(trusted, exports, context.wiring());
+    return new RouteMatcher() {
+      @Override
+      public @Nullable AttachedRoute match(RequestExchange exchange, String path) {
+        return path.equals(ClusterProtocol.CALL_PATH)
+                && exchange.request.method() == HttpMethods.POST
+            ? calls
+            : null;
+      }
+
+      @Override
+      public void onDrain() {
+        draining = true;
+      }
+    };
+  }
+
+  /** Returns the authorities that the ingress names when it requests a client certificate. */
+  public List<X509Certificate> clientAuthorities() {
+    return trusted.authorities();
+  }
+
+  /** Returns warnings about the certificate authorities of the remote clusters. */
+  public List<String> warnings() {
+    return trusted.warnings();
+  }
+
+  /**
+   * Returns a handler that answers health checks and passes all other requests on. Health checks
+   * take no permit and are not logged or traced, because each remote node sends four per second.
+   */
+  public Function<HttpRequest, CompletionStage<HttpResponse>> withHealthChecks(
+      Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+    return request ->
+        isHealthCheck(request)
+            ? CompletableFuture.completedFuture(health(request))
+            : handler.apply(request);
+  }
+
+  private static boolean isHealthCheck(HttpRequest request) {
+    return request.method() == HttpMethods.GET
+        && request.entity().isKnownEmpty()
+        && request.getUri().getPathString().equals(ClusterProtocol.HEALTH_PATH);
+  }
+
+  private HttpResponse health(HttpRequest request) {
+    RemoteClusterSettings cluster;
+    try {
+      cluster =
+          trusted.identify(request.getAttribute(RequestClient.KEY).orElseThrow().tlsSession());
+    } catch (InvalidRequestException untrusted) {
+      return Responses.problem(untrusted.problem(), "none");
+    }
+    Map<String, ExportState> states = new TreeMap<>();
+    for (String service : cluster.exports()) {
+      if (exports.contracts().containsKey(service)) {
+        ExportState state = exports.states().apply(service);
+        states.put(service, draining && state == ExportState.READY ? ExportState.DRAINING : state);
+      }
+    }
+    return ok(ExportState.format(states).getBytes(StandardCharsets.UTF_8));
+  }
+
+  static HttpResponse ok(byte[] body) {
+    return HttpResponse.create()
+        .addHeader(VERSION)
+        .withEntity(ContentTypes.APPLICATION_OCTET_STREAM, ByteString.fromArrayUnsafe(body));
+  }
+}

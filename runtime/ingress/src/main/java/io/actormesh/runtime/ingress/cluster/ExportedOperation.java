@@ -1,0 +1,169 @@
+package io.actormesh.runtime.ingress.cluster;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.PlaceholderRef;
+import io.actormesh.runtime.contract.SchemaCompatibility;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.runtime.remote.ClusterCall;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An operation that other clusters can call. Thread-safe. */
+final class ExportedOperation<C> {
+
+  private static final int MAX_SCHEMAS = 16;
+
+  private final ServiceContract<C> contract;
+  private final Operation<C> operation;
+  private final PublishedPolicy policy;
+  private final Map<String, OperationCodec<C>> codecs = new ConcurrentHashMap<>();
+
+  /** The incompatibility, if any, of each schema that callers have sent. */
+  private final Map<String, Optional<String>> schemas = new ConcurrentHashMap<>();
+
+  ExportedOperation(ServiceContract<C> contract, Operation<C> operation, PublishedPolicy policy) {
+    this.contract = contract;
+    this.operation = operation;
+    this.policy = policy;
+  }
+
+  /**
+   * Decodes the message and sends it through this node's call path.
+   *
+   * @param timeout the time that remains until the deadline
+   * @return the encoded reply, which is empty for a one-way call
+   * @throws MeshFailure if the call is rejected before it starts
+   */
+  CompletionStage<byte[]> call(
+      String cluster,
+      ClusterCall call,
+      ByteBuf payload,
+      Duration timeout,
+      AttachedRequest request,
+      IngressWiring wiring) {
+    OperationCodec<C> codec = codec(call.key());
+    int payloadBytes = payload.readableBytes();
+    C message = decode(codec, payload);
+    String caller = MeshCaller.remote(cluster, call.caller());
+    CallOptions options =
+        new CallOptions(
+            timeout,
+            call.priority(),
+            caller,
+            call.trace(),
+            call.identity(),
+            call.client(),
+            null,
+            call.baggage(),
+            null,
+            true,
+            request.report(),
+            payloadBytes);
+    // The attempt number reaches the call through its parent context, as for a call by a service.
+    CallContext outer =
+        AmbientContext.enter(
+            new CallContext(
+                "",
+                operation.name(),
+                caller,
+                call.priority(),
+                wiring.ticker().nowNanos() + timeout.toNanos(),
+                call.attempt(),
+                call.trace(),
+                call.identity(),
+                call.baggage()));
+    try {
+      CompletableFuture<Object> reply =
+          wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
+      request.client().whenClosed(() -> reply.cancel(false));
+      return reply.thenApply(value -> operation.oneWay() ? new byte[0] : encode(codec, value));
+    } finally {
+      AmbientContext.leave(outer);
+    }
+  }
+
+  private OperationCodec<C> codec(OperationKey key) {
+    if (!operation.canCrossClusters()) {
+      throw failure(
+          FailureCode.INCOMPATIBLE,
+          "The operation has actor references or streams, so another cluster cannot call it.");
+    }
+    if (schemas.size() > MAX_SCHEMAS) {
+      schemas.clear();
+    }
+    Optional<String> incompatibility =
+        schemas.computeIfAbsent(
+            key.schema(),
+            schema -> SchemaCompatibility.findIncompatibility(operation.schema(), schema));
+    if (incompatibility.isPresent()) {
+      throw failure(
+          FailureCode.INCOMPATIBLE,
+          "The contracts of the two clusters are incompatible: " + incompatibility.get());
+    }
+    try {
+      return codecs.computeIfAbsent(key.codec(), name -> Codecs.named(name).of(operation));
+    } catch (IllegalArgumentException e) {
+      throw failure(FailureCode.INCOMPATIBLE, "Unsupported " + e.getMessage());
+    }
+  }
+
+  private C decode(OperationCodec<C> codec, ByteBuf payload) {
+    int limit = policy.current().maxPayload();
+    if (payload.readableBytes() > limit) {
+      throw failure(
+          FailureCode.TOO_LARGE,
+          "The message of "
+              + payload.readableBytes()
+              + " bytes exceeds the receiving cluster's max-payload of "
+              + limit
+              + " bytes.");
+    }
+    try {
+      return codec.decodeRequest(payload, operation.oneWay() ? null : PlaceholderRef.INSTANCE);
+    } catch (CodecException e) {
+      throw failure(FailureCode.NOT_READABLE, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private byte[] encode(OperationCodec<C> codec, Object reply) {
+    try {
+      ByteBuf encoded =
+          codec.encodeReply(reply, ByteBufAllocator.DEFAULT, policy.current().maxPayload());
+      try {
+        return ByteBufUtil.getBytes(encoded);
+      } finally {
+        encoded.release();
+      }
+    } catch (CodecException e) {
+      boolean tooLarge = e.problem() == CodecException.Problem.TOO_LARGE;
+      throw failure(
+          tooLarge ? FailureCode.REPLY_TOO_LARGE : FailureCode.REPLY_NOT_SERIALIZABLE,
+          String.valueOf(e.getMessage()));
+    }
+  }
+
+  private MeshFailure failure(FailureCode code, String message) {
+    return MeshFailure.of(FailureDetail.of(code, contract.name(), operation.name(), message));
+  }
+}

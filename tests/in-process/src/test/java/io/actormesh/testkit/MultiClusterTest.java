@@ -1,0 +1,464 @@
+package io.actormesh.testkit;
+
+import static io.actormesh.testkit.TwoClusters.setPolicy;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.client.CallExplanation;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.controller.PolicyOutcome.Status;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.remote.ClusterCall;
+import io.actormesh.runtime.remote.ClusterProtocol;
+import io.actormesh.testkit.Depot.Locate;
+import io.actormesh.testkit.Depot.Located;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MultiClusterTest {
+
+  @TempDir private static Path folder;
+  private static TwoClusters clusters;
+
+  /** A later version of the contract, with an added field and a removed reply field. */
+  sealed interface Evolved {
+    record Locate(String text, int added, ActorRef<Place> replyTo) implements Evolved {}
+
+    record Note(int text) implements Evolved {}
+
+    record Place(String cluster, String text) {}
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    clusters = new TwoClusters(folder);
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @AfterAll
+  static void stop() {
+    clusters.close();
+  }
+
+  @AfterEach
+  void reset() throws Exception {
+    setPolicy(clusters.east, "depot", "");
+    setPolicy(clusters.west, "depot", "");
+    clusters.east.node(0).withdraw("depot").toCompletableFuture().get(30, SECONDS);
+    clusters.received.clear();
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  private static ServiceClient<Depot.Command> depot() {
+    return clusters.east.client(Depot.CONTRACT);
+  }
+
+  private static Located locate(ServiceClient<Depot.Command> client) throws Exception {
+    return client.<Located>ask(replyTo -> new Locate("Grüße", replyTo)).get(30, SECONDS);
+  }
+
+  private static void awaitServedBy(ServiceContract<Depot.Command> contract, String cluster) {
+    await()
+        .ignoreExceptions()
+        .until(() -> locate(clusters.east.client(contract)).cluster(), cluster::equals);
+  }
+
+  private static MeshFailure failureOf(CompletableFuture<?> call) throws Exception {
+    return (MeshFailure)
+        requireNonNull(
+            call.handle((reply, failure) -> failure).get(30, SECONDS), "The call succeeded");
+  }
+
+  private static MeshFailure locateFailure(ServiceClient<Depot.Command> client) throws Exception {
+    return failureOf(client.<Located>ask(replyTo -> new Locate("", replyTo)));
+  }
+
+  private static void hostInEast() throws Exception {
+    clusters
+        .east
+        .node(0)
+        .host(Depot.CONTRACT, () -> Depot.create("east", clusters.received))
+        .toCompletableFuture()
+        .get(30, SECONDS);
+  }
+
+  @Test
+  void callKeepsItsContextInTheOtherCluster() throws Exception {
+    TraceContext trace = new TraceContext(1, 2, 3, (byte) 1, "");
+    CallContext parent =
+        new CallContext(
+            "orders",
+            "place",
+            "ingress@e",
+            Priority.HIGH,
+            System.nanoTime() + SECONDS.toNanos(15),
+            2,
+            trace,
+            "ann",
+            Baggage.EMPTY.with("tenant", "Zoë"));
+    CompletableFuture<Located> reply;
+    CallContext outer = AmbientContext.enter(parent);
+    try {
+      reply = depot().ask(replyTo -> new Locate("Grüße", replyTo));
+    } finally {
+      AmbientContext.leave(outer);
+    }
+
+    Located located = reply.get(30, SECONDS);
+
+    assertThat(located)
+        .isEqualTo(
+            new Located(
+                "west",
+                "Grüße",
+                "cluster@east/orders",
+                Priority.HIGH,
+                2,
+                "ann",
+                trace.traceId(),
+                Map.of("tenant", "Zoë"),
+                located.remainingMillis()));
+    assertThat(located.remainingMillis()).isBetween(1L, 15_000L);
+  }
+
+  @Test
+  void deadlineMayExceedTheMaximumForHttpClients() throws Exception {
+    setPolicy(clusters.east, "depot", "deadline = 10 m");
+
+    assertThat(locate(depot()).remainingMillis()).isGreaterThan(300_000);
+  }
+
+  @Test
+  void callsReturnWhenALocalEndpointAppearsAndLeaveWhenItIsWithdrawn() throws Exception {
+    hostInEast();
+    for (int i = 0; i < 20; i++) {
+      assertThat(locate(depot()).cluster()).isEqualTo("east");
+    }
+
+    clusters.east.node(0).withdraw("depot").toCompletableFuture().get(30, SECONDS);
+
+    assertThat(locate(depot()).cluster()).isEqualTo("west");
+  }
+
+  @Test
+  void remoteClusterIsPreferredToALastResortEndpoint() throws Exception {
+    hostInEast();
+
+    clusters.east.node(0).weight("depot", 0).toCompletableFuture().get(30, SECONDS);
+
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @Test
+  void splitSendsAShareOfTheCallsToTheOtherCluster() throws Exception {
+    hostInEast();
+    // West has the opposite rule, which must not send the calls back.
+    setPolicy(clusters.west, "depot", "routes = [{ to = cluster/east }]");
+    assertThat(
+            setPolicy(
+                    clusters.east,
+                    "depot",
+                    "routes = [{ split { cluster/local = 1, cluster/west = 1 } }]")
+                .status())
+        .isEqualTo(Status.ACCEPTED);
+
+    List<String> servedBy = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      servedBy.add(locate(depot()).cluster());
+    }
+
+    assertThat(Collections.frequency(servedBy, "west")).isBetween(20, 80);
+  }
+
+  @Test
+  void ruleWithoutFallbackPreventsFailover() throws Exception {
+    setPolicy(clusters.east, "depot", "routes = [{ to = cluster/local, fallback = none }]");
+
+    assertThat(locateFailure(depot()).code()).isEqualTo(FailureCode.NO_ROUTE);
+  }
+
+  @Test
+  void failuresKeepTheirCodeAndStartedStatusAndAreNotRepeated() throws Exception {
+    MeshFailure rejected = failureOf(depot().<Located>askWithStatus(Depot.Reject::new));
+    MeshFailure crashed = failureOf(depot().<Located>ask(Depot.Crash::new));
+
+    assertThat(rejected.code()).isEqualTo(FailureCode.REJECTED);
+    assertThat(rejected.detail().message()).isEqualTo("out of stock");
+    assertThat(crashed.code()).isEqualTo(FailureCode.SERVICE_FAILED);
+    assertThat(crashed.started()).isEqualTo(Started.YES);
+    assertThat(clusters.received).hasSize(2);
+  }
+
+  @Test
+  void limitsOfTheReceivingClusterApply() throws Exception {
+    setPolicy(clusters.west, "depot", "throttle { rate = 1, burst = 1 }, max-payload = 1 KiB");
+
+    MeshFailure tooLarge =
+        failureOf(depot().<Located>ask(replyTo -> new Locate("x".repeat(2000), replyTo)));
+    MeshFailure tooLargeBody =
+        failureOf(depot().<Located>ask(replyTo -> new Locate("x".repeat(2 << 20), replyTo)));
+    MeshFailure limited =
+        await().ignoreExceptions().until(() -> locateFailure(depot()), failure -> true);
+
+    assertThat(tooLarge.code()).isEqualTo(FailureCode.TOO_LARGE);
+    assertThat(tooLargeBody.code()).isEqualTo(FailureCode.BODY_TOO_LARGE);
+    assertThat(limited.code()).isEqualTo(FailureCode.RATE_LIMIT);
+    assertThat(limited.started()).isEqualTo(Started.NO);
+    assertThat(limited.retryAfter()).isPresent();
+    assertThat(limited.detail().limit().orElseThrow().rate()).isTrue();
+  }
+
+  @Test
+  void oneWayCallIsDelivered() throws Exception {
+    depot().tell(new Depot.Note("hello")).get(30, SECONDS);
+
+    await().until(() -> clusters.received.contains(new Depot.Note("hello")));
+  }
+
+  @Test
+  void callFailsAtItsDeadline() throws Exception {
+    MeshFailure failure =
+        failureOf(depot().withDeadline(Duration.ofMillis(500)).<Located>ask(Depot.Hang::new));
+
+    assertThat(failure.code()).isEqualTo(FailureCode.DEADLINE);
+  }
+
+  @Test
+  void cancellationReachesTheOtherCluster() throws Exception {
+    setPolicy(clusters.east, "depot", "deadline = 5 m");
+    setPolicy(clusters.west, "depot", "throttle.caller-in-flight = 1");
+    CompletableFuture<Located> call = depot().withPriority(Priority.CRITICAL).ask(Depot.Hang::new);
+    await().until(() -> !clusters.received.isEmpty());
+    assertThat(locateFailure(depot()).code()).isEqualTo(FailureCode.CALLER_LIMIT);
+
+    call.cancel(false);
+
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @Test
+  void contractsMayEvolveSeparately() throws Exception {
+    ServiceClient<Evolved> client =
+        clusters.east.client(ServiceContract.of("depot", Evolved.class));
+
+    assertThat(
+            client
+                .<Evolved.Place>ask(replyTo -> new Evolved.Locate("a", 1, replyTo))
+                .get(30, SECONDS))
+        .isEqualTo(new Evolved.Place("west", "a"));
+    assertThat(failureOf(client.tell(new Evolved.Note(1))).code())
+        .isEqualTo(FailureCode.INCOMPATIBLE);
+  }
+
+  @Test
+  void clustersThatNameEachOtherDoNotLoop() throws Exception {
+    clusters.west.node(0).withdraw("spare").toCompletableFuture().get(30, SECONDS);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(locateFailure(clusters.east.client(TwoClusters.SPARE)))
+                    .hasMessageContainingAll(
+                        "MESH-NO-ROUTE", "west/127.0.0.1", "no usable endpoint"));
+    // This request stands for a call that was sent before the health check reported the change.
+    assertThat(
+            clusters
+                .requestWest("east", ClusterProtocol.CALL_PATH, encodedCall(TwoClusters.SPARE))
+                .body())
+        .contains("MESH-NO-ROUTE", "does not fail over again");
+  }
+
+  @Test
+  void onlyExportedServicesAreServed() throws Exception {
+    assertThat(locateFailure(clusters.east.client(TwoClusters.PRIVATE)))
+        .hasMessageContaining("not exported");
+    assertThat(
+            clusters
+                .requestWest("east", ClusterProtocol.CALL_PATH, encodedCall(TwoClusters.PRIVATE))
+                .body())
+        .contains("not exported to cluster east");
+    assertThat(TwoClusters.admin(clusters.east, "/mesh/v1/check"))
+        .contains("The policy of private names remote cluster west");
+  }
+
+  @Test
+  void onlyTheConfiguredCertificateMayCallAsACluster() throws Exception {
+    byte[] call = encodedCall(Depot.CONTRACT);
+    assertThat(clusters.requestWest("east", ClusterProtocol.CALL_PATH, call).statusCode())
+        .isEqualTo(200);
+
+    for (String client : Arrays.asList(null, "customer", "unrelated")) {
+      assertThat(clusters.requestWest(client, ClusterProtocol.CALL_PATH, call).statusCode())
+          .isEqualTo(403);
+      assertThat(clusters.requestWest(client, ClusterProtocol.HEALTH_PATH, null).statusCode())
+          .isEqualTo(403);
+      assertThat(
+              clusters
+                  .requestWest(
+                      client,
+                      "/depot/locate",
+                      "{\"text\":\"a\"}".getBytes(UTF_8),
+                      "Content-Type",
+                      "application/json")
+                  .body())
+          .contains("ingress@node-0");
+    }
+  }
+
+  @Test
+  void malformedCallIsRejected() throws Exception {
+    byte[] call = encodedCall(Depot.CONTRACT);
+
+    assertThat(
+            clusters.requestWest("east", ClusterProtocol.CALL_PATH, Arrays.copyOf(call, 20)).body())
+        .contains("MESH-BAD-REQUEST", "truncated");
+    assertThat(
+            clusters
+                .requestWest(
+                    "east", ClusterProtocol.CALL_PATH, Arrays.copyOf(call, call.length - 2))
+                .body())
+        .contains("MESH-NOT-READABLE");
+  }
+
+  @Test
+  void remoteCallerMatchesNoRuleForLocalCallers() throws Exception {
+    setPolicy(
+        clusters.west,
+        "depot",
+        "access { default = deny, rules = [{ allow = [ingress, \"service:*\", \"node:*\","
+            + " \"group:zone:\"] }] }");
+    MeshFailure denied = locateFailure(depot());
+    assertThat(denied.code()).isEqualTo(FailureCode.FORBIDDEN);
+    assertThat(denied).hasMessageContaining("cluster:east/node-0");
+
+    for (String caller : List.of("cluster:east", "cluster:east/node-0", "cluster:*")) {
+      setPolicy(
+          clusters.west,
+          "depot",
+          "access { default = deny, rules = [{ allow = [\"" + caller + "\"] }] }");
+      assertThat(locate(depot()).cluster()).isEqualTo("west");
+    }
+  }
+
+  @Test
+  void policyThatCannotTakeEffectIsRejected() throws Exception {
+    assertThat(
+            setPolicy(clusters.east, "depot", "failover.clusters = [wets]").problems().toString())
+        .contains("unknown remote cluster wets");
+    assertThat(
+            setPolicy(clusters.east, "depot", "routes = [{ to = cluster/north }]")
+                .problems()
+                .toString())
+        .contains("unknown remote cluster north");
+    assertThat(
+            setPolicy(clusters.east, "single", "failover.clusters = [west]").problems().toString())
+        .contains("keyed or singleton");
+    assertThat(
+            setPolicy(
+                    clusters.east,
+                    "depot",
+                    "routes = [{ when.operation = subscribe, to = cluster/west }]")
+                .problems()
+                .toString())
+        .contains("subscribe", "actor references");
+    assertThat(
+            setPolicy(clusters.east, "depot", "failover.clusters = [west]").warnings().toString())
+        .contains("subscribe", "actor references");
+  }
+
+  @Test
+  void operationWithActorReferencesStaysLocal() throws Exception {
+    assertThat(
+            failureOf(
+                depot().tell(new Depot.Subscribe(clusters.east.node(0).system().ignoreRef()))))
+        .hasMessageContainingAll("MESH-NO-ROUTE", "actor references");
+  }
+
+  @Test
+  void explainMetricsAndGraphShowTheRemoteEndpoint() throws Exception {
+    String endpoint = "west/127.0.0.1:" + clusters.westPort;
+    Locate message = new Locate("", clusters.east.node(0).system().ignoreRef());
+
+    CallExplanation explanation =
+        depot().explain(Depot.CONTRACT.operationOf(message), message, CallOptions.DEFAULT);
+
+    assertThat(explanation.route().picked()).isEqualTo(endpoint);
+    assertThat(explanation.route().because()).contains("failover.clusters");
+    assertThat(TwoClusters.admin(clusters.east, "/metrics")).contains(endpoint);
+    assertThat(TwoClusters.admin(clusters.west, "/metrics")).contains("cluster@east/node-0");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(TwoClusters.admin(clusters.east, "/mesh/v1/graph")).contains(endpoint));
+  }
+
+  @Test
+  void callFailsClearlyWhileTheOtherClusterIsDown() throws Exception {
+    clusters.west.close();
+    try {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(locateFailure(depot()))
+                      .hasMessageContainingAll(
+                          "MESH-NO-ROUTE", "No remote cluster is available", "west/127.0.0.1"));
+      assertThat(TwoClusters.admin(clusters.east, "/mesh/v1/check"))
+          .contains("of remote cluster west is unavailable");
+    } finally {
+      clusters.west = clusters.startWest();
+    }
+  }
+
+  private static byte[] encodedCall(ServiceContract<Depot.Command> contract) {
+    Locate message = new Locate("text", clusters.east.node(0).system().ignoreRef());
+    Operation<Depot.Command> operation = contract.operationOf(message);
+    ByteBuf payload =
+        Codecs.cbor().of(operation).encodeRequest(message, ByteBufAllocator.DEFAULT, 1024);
+    try {
+      OperationKey key =
+          new OperationKey(contract.name(), operation.name(), "cbor", operation.schema(), false);
+      return new ClusterCall(
+              key,
+              "orders",
+              Duration.ofSeconds(20),
+              Priority.NORMAL,
+              1,
+              null,
+              "ann",
+              0,
+              Baggage.EMPTY)
+          .encode(payload);
+    } finally {
+      payload.release();
+    }
+  }
+}
