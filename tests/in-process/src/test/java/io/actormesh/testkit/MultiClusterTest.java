@@ -381,7 +381,7 @@ class MultiClusterTest {
         .contains("unknown remote cluster north");
     assertThat(
             setPolicy(clusters.east, "single", "failover.clusters = [west]").problems().toString())
-        .contains("keyed or singleton");
+        .contains("singleton", "stateless");
     assertThat(
             setPolicy(
                     clusters.east,

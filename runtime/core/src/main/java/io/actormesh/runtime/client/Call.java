@@ -323,7 +323,7 @@ public final class Call<C> implements LimitedCall, Work {
    */
   @Override
   public boolean mayLeaveCluster() {
-    return target.operation().canCrossClusters()
+    return target.external() == null && target.operation().canCrossClusters()
         && !MeshCaller.isRemote(caller)
         && !MeshCaller.isMirror(caller);
   }

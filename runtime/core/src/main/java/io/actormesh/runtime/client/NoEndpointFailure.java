@@ -74,7 +74,7 @@ public final class NoEndpointFailure {
           .map(endpoint -> endpoint.label() + " (" + endpoint.exclusion() + ")")
           .collect(Collectors.joining(", ", " No remote cluster is available: ", "."));
     }
-    if (call.service.traffic().failoverClusters().isEmpty()) {
+    if (call.service.traffic().failoverClusters().isEmpty() || call.target.external() != null) {
       return "";
     }
     if (MeshCaller.isRemote(call.caller)) {

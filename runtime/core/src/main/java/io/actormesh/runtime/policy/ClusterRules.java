@@ -79,7 +79,7 @@ final class ClusterRules {
    * Checks that the calls that a service's own section sends to other clusters can be served there.
    * Settings in the default section apply only to the calls that can.
    *
-   * @param stateful whether the service is keyed or a singleton
+   * @param stateful whether the service is keyed, a singleton or external
    * @param localOperations the operations that have actor references or streams
    */
   static List<Finding> checkService(
@@ -118,8 +118,7 @@ final class ClusterRules {
           Finding.error(
               path,
               origin,
-              "a keyed or singleton service cannot be called in another cluster, because the"
-                  + " clusters do not share its state",
+              "a keyed, singleton or external service cannot be called in another cluster (expected: a stateless service)",
               "Remove the remote cluster from this setting"));
     }
     if (operations.isEmpty()) {

@@ -406,7 +406,7 @@ public final class ConfiguredPolicies implements Policies {
    * Registers the calls that cannot be sent to another cluster, and checks the current policies
    * against them. Later policy changes are checked in the same way.
    *
-   * @param statefulServices tests whether a service is keyed or a singleton
+   * @param statefulServices tests whether a service is keyed, a singleton or external
    * @param operations the operations with actor references or streams, by service
    * @hidden
    */

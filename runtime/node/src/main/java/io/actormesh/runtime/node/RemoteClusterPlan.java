@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.external.ExternalSettings;
 import com.typesafe.config.Config;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
@@ -46,7 +47,8 @@ public record RemoteClusterPlan(
             .collect(Collectors.toSet());
     Map<String, Set<String>> localOperations = new HashMap<>();
     contracts.forEach((name, contract) -> localOperations.put(name, localOperations(contract)));
-    policies.keepLocal(stateful::contains, localOperations, findings);
+    Set<String> external = ExternalSettings.configured(application.getConfig("actormesh.external"));
+ policies.keepLocal(name -> stateful.contains(name) || external.contains(name), localOperations, findings);
     Map<String, ServiceContract<?>> exported = new HashMap<>();
     for (RemoteClusterSettings cluster : clusters) {
       if (!cluster.addresses().isEmpty()) {
