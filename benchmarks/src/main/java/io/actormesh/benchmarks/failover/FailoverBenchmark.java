@@ -56,12 +56,15 @@ public final class FailoverBenchmark {
     List<String> ports = freePorts();
     String seed = ports.get(0);
     String ingress = ports.get(3);
-    var unusedWest = Backends.run(JVM, FailoverNode.class, "west", folder, ingress, ports.get(2), ports.get(2));
+    var unusedWest =
+        Backends.run(JVM, FailoverNode.class, "west", folder, ingress, ports.get(2), ports.get(2));
     MeshNode caller = FailoverNode.builder("east", folder, ingress, seed, seed).start();
     ServiceClient<FailoverNode.Command> client = caller.client(FailoverNode.CONTRACT);
     ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
     for (int round = 1; round <= rounds; round++) {
-      Process local = Backends.run(JVM, FailoverNode.class, "east", folder, ingress, ports.get(1), seed).process();
+      Process local =
+          Backends.run(JVM, FailoverNode.class, "east", folder, ingress, ports.get(1), seed)
+              .process();
       if (round == 1) {
         // The load starts only now, so that the first failover is also the first remote call.
         var unused = load.scheduleAtFixedRate(() -> call(client), 0, 2, TimeUnit.MILLISECONDS);
@@ -77,40 +80,69 @@ public final class FailoverBenchmark {
 
   private void call(ServiceClient<FailoverNode.Command> client) {
     long sentNanos = System.nanoTime();
-    var unused = client.<String>ask(FailoverNode.Locate::new).whenComplete((cluster, failure) -> {
-      String outcome = failure instanceof MeshFailure mesh ? mesh.code().code() + "(started=" + mesh.started() + ")" : cluster;
-      results.add(new Result(sentNanos, System.nanoTime(), String.valueOf(outcome)));
-    });
+    var unused =
+        client
+            .<String>ask(FailoverNode.Locate::new)
+            .whenComplete(
+                (cluster, failure) -> {
+                  String outcome =
+                      failure instanceof MeshFailure mesh
+                          ? mesh.code().code() + "(started=" + mesh.started() + ")"
+                          : cluster;
+                  results.add(new Result(sentNanos, System.nanoTime(), String.valueOf(outcome)));
+                });
   }
 
   private void report(int round, long killedNanos) {
-    List<Result> window = results.stream().filter(result -> result.completedNanos() - killedNanos >= -300 * MILLIS).toList();
+    List<Result> window =
+        results.stream()
+            .filter(result -> result.completedNanos() - killedNanos >= -300 * MILLIS)
+            .toList();
     results.clear();
-    System.out.printf(Locale.ROOT, "%nRound %d: calls completed per 100 ms; kill -9 at 0 ms%n", round);
+    System.out.printf(
+        Locale.ROOT, "%nRound %d: calls completed per 100 ms; kill -9 at 0 ms%n", round);
     Map<Long, Map<String, Integer>> timeline = new TreeMap<>();
     for (Result result : window) {
       long slot = Math.floorDiv(result.completedNanos() - killedNanos, 100 * MILLIS) * 100;
       if (slot < 1200) {
-        timeline.computeIfAbsent(slot, key -> new TreeMap<>()).merge(result.outcome(), 1, Integer::sum);
+        timeline
+            .computeIfAbsent(slot, key -> new TreeMap<>())
+            .merge(result.outcome(), 1, Integer::sum);
       }
     }
-    timeline.forEach((slot, counts) -> System.out.printf(Locale.ROOT, "%6d ms  %s%n", slot, counts));
-    double firstRemote = window.stream()
-        .filter(result -> result.outcome().equals("west") && result.completedNanos() - killedNanos > 0)
-        .mapToDouble(result -> (result.completedNanos() - killedNanos) / 1e6).min().orElse(Double.NaN);
-    System.out.printf(Locale.ROOT,
-        "First success in west after %.0f ms (target: 1000 ms); %d of %d calls failed; slowest call %d ms%n",
+    timeline.forEach(
+        (slot, counts) -> System.out.printf(Locale.ROOT, "%6d ms  %s%n", slot, counts));
+    double firstRemote =
+        window.stream()
+            .filter(
+                result ->
+                    result.outcome().equals("west") && result.completedNanos() - killedNanos > 0)
+            .mapToDouble(result -> (result.completedNanos() - killedNanos) / 1e6)
+            .min()
+            .orElse(Double.NaN);
+    System.out.printf(
+        Locale.ROOT,
+        "First success in west after %.0f ms (target: 1000 ms); %d of %d calls failed; slowest call"
+            + " %d ms%n",
         firstRemote,
         window.stream().filter(result -> result.outcome().startsWith("MESH-")).count(),
         window.size(),
-        window.stream().mapToLong(result -> (result.completedNanos() - result.sentNanos()) / MILLIS).max().orElse(0));
+        window.stream()
+            .mapToLong(result -> (result.completedNanos() - result.sentNanos()) / MILLIS)
+            .max()
+            .orElse(0));
   }
 
   private static String createCertificates() throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("failover");
     for (String name : List.of("east", "west")) {
-      String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=NAME -addext subjectAltName=IP:127.0.0.1 -keyout NAME.key -out NAME.pem";
-      Process openssl = new ProcessBuilder(command.replace("NAME", name).split(" ", -1)).directory(folder.toFile()).start();
+      String command =
+          "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj"
+              + " /CN=NAME -addext subjectAltName=IP:127.0.0.1 -keyout NAME.key -out NAME.pem";
+      Process openssl =
+          new ProcessBuilder(command.replace("NAME", name).split(" ", -1))
+              .directory(folder.toFile())
+              .start();
       if (openssl.waitFor() != 0) {
         throw new IOException("openssl failed to create a certificate in " + folder);
       }

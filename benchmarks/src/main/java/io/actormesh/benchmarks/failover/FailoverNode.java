@@ -6,7 +6,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -22,15 +21,17 @@ public final class FailoverNode {
 
   static final ServiceContract<Command> CONTRACT = ServiceContract.of("locator", Command.class);
 
-  private static final String WEST = """
-      ingress.tls { certificate-file = "%1$s/west.pem", key-file = "%1$s/west.key" }
-      remote-clusters.east { exports = [locator], client-name = east, authority-file = "%1$s/east.pem" }
+  private static final String WEST =
+      """
+      ingress.tls { certificate-file = "FOLDER/west.pem", key-file = "FOLDER/west.key" }
+      remote-clusters.east { exports = [locator], client-name = east, authority-file = "FOLDER/east.pem" }
       """;
 
-  private static final String EAST = """
+  private static final String EAST =
+      """
       remote-clusters.west {
-        addresses = ["127.0.0.1:%2$s"], authority-file = "%1$s/west.pem"
-        certificate-file = "%1$s/east.pem", key-file = "%1$s/east.key"
+        addresses = ["127.0.0.1:PORT"], authority-file = "FOLDER/west.pem"
+        certificate-file = "FOLDER/east.pem", key-file = "FOLDER/east.key"
       }
       services.locator.failover.clusters = [west]
       """;
@@ -40,22 +41,48 @@ public final class FailoverNode {
   /** Takes the cluster name, certificate folder, ingress port of west, own port and seed port. */
   public static void main(String[] arguments) throws IOException {
     String cluster = arguments[0];
-    MeshNode node = builder(cluster, arguments[1], arguments[2], arguments[3], arguments[4])
-        .host(CONTRACT, () -> Behaviors.receiveMessage(command -> {
-          ((Locate) command).replyTo().tell(cluster);
-          return Behaviors.same();
-        }))
-        .start();
+    MeshNode node =
+        builder(cluster, arguments[1], arguments[2], arguments[3], arguments[4])
+            .host(
+                CONTRACT,
+                () ->
+                    Behaviors.receiveMessage(
+                        command -> {
+                          ((Locate) command).replyTo().tell(cluster);
+                          return Behaviors.same();
+                        }))
+            .start();
     Backend.awaitParent();
     var unused = node.kill();
   }
 
   /** Returns a node with the default failure detection and health check settings. */
-  static MeshNodeBuilder builder(String cluster, String folder, String westPort, String port, String seed) {
+  static MeshNodeBuilder builder(
+      String cluster, String folder, String westPort, String port, String seed) {
     boolean west = cluster.equals("west");
-    String settings = "cluster.name = " + cluster + "\npolicies.directory = \"" + folder + "/policies-" + port + "\"\n" + String.format(Locale.ROOT, west ? WEST : EAST, folder, westPort);
+    String settings =
+        "cluster.name = "
+            + cluster
+            + "\npolicies.directory = \""
+            + folder
+            + "/policies-"
+            + port
+            + "\"\n"
+            + (west ? WEST : EAST).replace("PORT", westPort).replace("FOLDER", folder);
     return MeshNode.builder()
-        .config(ConfigFactory.parseString(settings).atKey("actormesh").withFallback(ConfigFactory.load()))
-        .environment(Map.of("MESH_PORT", port, "MESH_HTTP_PORT", west ? westPort : "", "MESH_ADMIN_PORT", "0", "MESH_SEEDS", "127.0.0.1:" + seed));
+        .config(
+            ConfigFactory.parseString(settings)
+                .atKey("actormesh")
+                .withFallback(ConfigFactory.load()))
+        .environment(
+            Map.of(
+                "MESH_PORT",
+                port,
+                "MESH_HTTP_PORT",
+                west ? westPort : "",
+                "MESH_ADMIN_PORT",
+                "0",
+                "MESH_SEEDS",
+                "127.0.0.1:" + seed));
   }
 }

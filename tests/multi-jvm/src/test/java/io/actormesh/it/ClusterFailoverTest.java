@@ -2,6 +2,7 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
@@ -14,7 +15,6 @@ import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests failover under load between two clusters of separate JVMs. East consists of the calling node,
- * which runs in the test's JVM, and one node that hosts the service. West has two ingresses, each of
- * which is a single-node cluster, so that one survives whatever happens to the other.
+ * Tests failover under load between two clusters of separate JVMs. East consists of the calling
+ * node, which runs in the test's JVM, and one node that hosts the service. West has two ingresses,
+ * each of which is a single-node cluster, so that one survives whatever happens to the other.
  */
 @Tag("extended")
 class ClusterFailoverTest {
@@ -61,10 +61,14 @@ class ClusterFailoverTest {
       JvmNode local = Driver.start(east, east.node("local")).get(0);
       a.awaitReady(JvmMesh.START_LIMIT);
       b.awaitReady(JvmMesh.START_LIMIT);
-      MeshNode driver = Driver.start(east, ProbeNode.builder(Driver.NAME), "none", callerConfig(a, b));
+      MeshNode driver =
+          Driver.start(east, ProbeNode.builder(Driver.NAME), "none", callerConfig(a, b));
       try {
         ServiceClient<Probe.Command> probe = driver.client(Probe.CONTRACT);
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> look(probe).get().by(), "local"::equals);
+        await()
+            .atMost(TIMEOUT)
+            .ignoreExceptions()
+            .until(() -> look(probe).get().by(), "local"::equals);
         for (int i = 0; i < CALLERS; i++) {
           loop(() -> probe.ask(replyTo -> new Probe.Work(5, replyTo)), failures);
           loop(() -> look(probe), idempotentFailures);
@@ -75,7 +79,9 @@ class ClusterFailoverTest {
         awaitCalls("west-a");
         awaitCalls("west-b");
         // Only the calls in flight on the killed node are lost, and they are not repeated.
-        assertThat(failures).hasSizeLessThanOrEqualTo(CALLERS).allSatisfy(ClusterFailoverTest::assertMayHaveStarted);
+        assertThat(failures)
+            .hasSizeLessThanOrEqualTo(CALLERS)
+            .allSatisfy(ClusterFailoverTest::assertMayHaveStarted);
         failures.clear();
 
         a.sigterm();
@@ -88,9 +94,13 @@ class ClusterFailoverTest {
         b.sigstop();
         awaitFailure(probe, "no response to the health check", "timed out");
         b.sigcont();
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> look(probe).get().by(), "west-b"::equals);
+        await()
+            .atMost(TIMEOUT)
+            .ignoreExceptions()
+            .until(() -> look(probe).get().by(), "west-b"::equals);
 
-        CompletableFuture<Probe.Served> inFlight = probe.ask(replyTo -> new Probe.Work(60_000, replyTo));
+        CompletableFuture<Probe.Served> inFlight =
+            probe.ask(replyTo -> new Probe.Work(60_000, replyTo));
         // A later call over the same address shows that the first one has been sent.
         look(probe).get();
         b.kill9();
@@ -105,7 +115,8 @@ class ClusterFailoverTest {
 
   private JvmNode exporting(JvmMesh mesh, String name) {
     return mesh.node(name)
-        .jvm("-Dconfig.resource=it.conf",
+        .jvm(
+            "-Dconfig.resource=it.conf",
             "-Dactormesh.ingress.tls.certificate-file=" + folder.resolve("west.pem"),
             "-Dactormesh.ingress.tls.key-file=" + folder.resolve("west.key"),
             "-Dactormesh.remote-clusters.east.exports.0=probe",
@@ -115,18 +126,24 @@ class ClusterFailoverTest {
   }
 
   private Config callerConfig(JvmNode a, JvmNode b) {
-    String settings = """
+    String settings =
+        """
         actormesh {
           # The driver must outlive the other half of its two-node cluster.
           cluster.split-brain.stable-after = 5 m
           services.probe { failover.clusters = [west], deadline = 20 s }
           remote-clusters.west {
-            addresses = ["127.0.0.1:%2$d", "127.0.0.1:%3$d"], authority-file = "%1$s/ca.pem"
-            certificate-file = "%1$s/east.pem", key-file = "%1$s/east.key"
+            addresses = ["127.0.0.1:PORT_A", "127.0.0.1:PORT_B"], authority-file = "FOLDER/ca.pem"
+            certificate-file = "FOLDER/east.pem", key-file = "FOLDER/east.key"
           }
         }
         """;
-    return ConfigFactory.parseString(String.format(Locale.ROOT, settings, folder, a.uri("/").getPort(), b.uri("/").getPort())).withFallback(ConfigFactory.load("it"));
+    return ConfigFactory.parseString(
+            settings
+                .replace("PORT_A", Integer.toString(a.uri("/").getPort()))
+                .replace("PORT_B", Integer.toString(b.uri("/").getPort()))
+                .replace("FOLDER", folder.toString()))
+        .withFallback(ConfigFactory.load("it"));
   }
 
   private static CompletableFuture<Probe.Served> look(ServiceClient<Probe.Command> probe) {
@@ -135,16 +152,21 @@ class ClusterFailoverTest {
 
   /** Keeps one call in flight until the test stops the load. */
   private void loop(Supplier<CompletableFuture<Probe.Served>> call, Queue<MeshFailure> failed) {
-    var unused = call.get().whenCompleteAsync((reply, failure) -> {
-      if (failure == null) {
-        servedBy.computeIfAbsent(reply.by(), node -> new AtomicInteger()).incrementAndGet();
-      } else {
-        failed.add((MeshFailure) failure);
-      }
-      if (running) {
-        loop(call, failed);
-      }
-    });
+    var unused =
+        call.get()
+            .whenCompleteAsync(
+                (reply, failure) -> {
+                  if (failure == null) {
+                    servedBy
+                        .computeIfAbsent(reply.by(), node -> new AtomicInteger())
+                        .incrementAndGet();
+                  } else {
+                    failed.add((MeshFailure) failure);
+                  }
+                  if (running) {
+                    loop(call, failed);
+                  }
+                });
   }
 
   private void awaitCalls(String node) {
@@ -154,10 +176,18 @@ class ClusterFailoverTest {
   }
 
   private static void awaitFailure(ServiceClient<Probe.Command> probe, String... reasons) {
-    await().atMost(TIMEOUT).untilAsserted(() -> {
-      Throwable failure = look(probe.withDeadline(Duration.ofSeconds(2))).handle((reply, thrown) -> thrown).get();
-      assertThat(String.valueOf(failure)).contains("MESH-NO-ROUTE", "No remote cluster is available").containsAnyOf(reasons);
-    });
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              Throwable failure =
+                  look(probe.withDeadline(Duration.ofSeconds(2)))
+                      .handle((reply, thrown) -> thrown)
+                      .get();
+              assertThat(String.valueOf(failure))
+                  .contains("MESH-NO-ROUTE", "No remote cluster is available")
+                  .containsAnyOf(reasons);
+            });
   }
 
   private static void assertMayHaveStarted(MeshFailure failure) {

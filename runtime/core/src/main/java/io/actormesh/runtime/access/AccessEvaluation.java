@@ -74,7 +74,8 @@ final class AccessEvaluation {
 
   /** Returns whether the node's certificate authorizes it to call as {@code caller}. */
   private static boolean isCallerAuthorized(PeerIdentity node, String caller) {
-    return (MeshCaller.isBuiltIn(caller) || MeshCaller.isRemote(caller)) ? node.mayBeIngress()
+    return (MeshCaller.isBuiltIn(caller) || MeshCaller.isRemote(caller))
+        ? node.mayBeIngress()
         : node.mayActAs(caller);
   }
 

@@ -159,7 +159,10 @@ public final class Call<C> implements LimitedCall, Work {
     boolean counted = route != null && !route.equals(RequestScope.ROUTE);
     this.bytes = counted ? null : target.limits().byteLimiter(flow());
     this.external = target.external() == null ? null : (ExternalExchange) message;
-    this.argument = external != null ? null : CallArgument.of(target, message, settings.service().maxPayload(), bytes);
+    this.argument =
+        external != null
+            ? null
+            : CallArgument.of(target, message, settings.service().maxPayload(), bytes);
     this.message =
         argument == null ? message : target.operation().withArgument(message, argument.local());
     this.baggage = settings.baggage();
@@ -323,7 +326,8 @@ public final class Call<C> implements LimitedCall, Work {
    */
   @Override
   public boolean mayLeaveCluster() {
-    return target.external() == null && target.operation().canCrossClusters()
+    return target.external() == null
+        && target.operation().canCrossClusters()
         && !MeshCaller.isRemote(caller)
         && !MeshCaller.isMirror(caller);
   }

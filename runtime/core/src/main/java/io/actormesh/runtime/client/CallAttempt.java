@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import org.reactivestreams.Publisher;
 import static io.actormesh.runtime.tracing.SpanAttributes.QUEUED;
 import static io.actormesh.runtime.tracing.SpanAttributes.SERVED;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
@@ -342,9 +341,7 @@ public final class CallAttempt<C> extends OutboundCall {
     endpoint.load().end();
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
-    call.target
-        .route()
-        .onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, now);
+    call.target.route().onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, now);
     if (result == AttemptResult.ANSWERED) {
       if (call.session != null) {
         call.session.bind(call.bound(), endpoint.id().hash());

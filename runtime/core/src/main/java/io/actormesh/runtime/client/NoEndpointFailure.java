@@ -55,7 +55,9 @@ public final class NoEndpointFailure {
   private static String describe(Call<?> call, EndpointSet endpoints) {
     if (endpoints.endpoints().isEmpty()) {
       ExternalTarget external = call.target.external();
-      return external == null ? "No node in the mesh hosts the service." : external.discovery().describeEmptyResult();
+      return external == null
+          ? "No node in the mesh hosts the service."
+          : external.discovery().describeEmptyResult();
     }
     return "None of the service's "
         + endpoints.endpoints().size()

@@ -118,7 +118,8 @@ final class ClusterRules {
           Finding.error(
               path,
               origin,
-              "a keyed, singleton or external service cannot be called in another cluster (expected: a stateless service)",
+              "a keyed, singleton or external service cannot be called in another cluster"
+                  + " (expected: a stateless service)",
               "Remove the remote cluster from this setting"));
     }
     if (operations.isEmpty()) {

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.policy;
 
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
@@ -19,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.external.ExternalSettings;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
@@ -15,6 +14,7 @@ import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.FieldPath;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.ExposedService;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.external.ExternalSettings;
 import com.typesafe.config.Config;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
@@ -11,6 +10,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -48,7 +48,8 @@ public record RemoteClusterPlan(
     Map<String, Set<String>> localOperations = new HashMap<>();
     contracts.forEach((name, contract) -> localOperations.put(name, localOperations(contract)));
     Set<String> external = ExternalSettings.configured(application.getConfig("actormesh.external"));
- policies.keepLocal(name -> stateful.contains(name) || external.contains(name), localOperations, findings);
+    policies.keepLocal(
+        name -> stateful.contains(name) || external.contains(name), localOperations, findings);
     Map<String, ServiceContract<?>> exported = new HashMap<>();
     for (RemoteClusterSettings cluster : clusters) {
       if (!cluster.addresses().isEmpty()) {
