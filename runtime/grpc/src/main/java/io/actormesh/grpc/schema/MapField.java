@@ -46,12 +46,12 @@ record MapField(ScalarType key, ProtoType type) implements FieldCodec {
             type.checkWireType(tag);
             valueState = type.merge(in, valueState, depth);
           }
-          default -> MessageType.skip(in, tag);
+          default -> ProtoInput.skip(in, tag);
         }
       }
       entries.put(key.build(keyState), type.build(valueState));
     } catch (IOException | RuntimeException thrown) {
-      throw MessageType.whileReading(thrown).atKey(keyState == null ? "" : keyState.toString());
+      throw ProtoInput.whileReading(thrown).atKey(keyState == null ? "" : keyState.toString());
     }
   }
 

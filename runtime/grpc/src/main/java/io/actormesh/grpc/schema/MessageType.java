@@ -72,7 +72,7 @@ class MessageType extends NamedType {
     try {
       return build(mergeFields(CodedInputStream.newInstance(bytes, offset, length), null, 1));
     } catch (IOException | RuntimeException thrown) {
-      throw whileReading(thrown).toCodecException();
+      throw ProtoInput.whileReading(thrown).toCodecException();
     }
   }
 
@@ -104,7 +104,7 @@ class MessageType extends NamedType {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       int found = Arrays.binarySearch(numbers, WireFormat.getTagFieldNumber(tag));
       if (found < 0) {
-        skip(in, tag);
+        ProtoInput.skip(in, tag);
         continue;
       }
       int i = positions[found];
@@ -112,7 +112,7 @@ class MessageType extends NamedType {
         beforeMerge(states, i);
         states[i] = fields[i].codec().merge(in, tag, states[i], depth);
       } catch (IOException | RuntimeException thrown) {
-        throw whileReading(thrown).inField(fields[i].name());
+        throw ProtoInput.whileReading(thrown).inField(fields[i].name());
       }
     }
     return states;
@@ -135,7 +135,7 @@ class MessageType extends NamedType {
     try {
       return fields[field].codec().build(states[field]);
     } catch (RuntimeException thrown) {
-      throw whileReading(thrown).inField(fields[field].name());
+      throw ProtoInput.whileReading(thrown).inField(fields[field].name());
     }
   }
 
@@ -163,20 +163,5 @@ class MessageType extends NamedType {
     } catch (RuntimeException thrown) {
       throw FieldProblem.whileWriting(thrown).inField(field.name());
     }
-  }
-
-  /** Skips an unknown field. {@link CodedInputStream} limits the nesting depth of groups. */
-  static void skip(CodedInputStream in, int tag) throws IOException {
-    if (WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_END_GROUP || !in.skipField(tag)) {
-      throw FieldProblem.unreadable("malformed: unexpected end-group tag");
-    }
-  }
-
-  /** Converts an exception, and shortens protobuf's paragraph about truncated input. */
-  static FieldProblem whileReading(Exception thrown) {
-    return thrown instanceof IOException
-            && String.valueOf(thrown.getMessage()).contains("ended unexpectedly")
-        ? FieldProblem.unreadable("malformed: the message ends in the middle of a field")
-        : FieldProblem.whileReading(thrown);
   }
 }

@@ -3,8 +3,10 @@ package io.actormesh.grpc.schema;
 import io.actormesh.runtime.codec.FieldProblem;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.ingress.route.Route;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +31,13 @@ final class OperationSchema<C> implements MethodSchema<C> {
 
   OperationSchema(
       String serviceName, Operation<C> operation, List<Route<C>> routes, TypeMapper types) {
-    this.keyComponents = KeyComponent.of(operation, routes);
+    List<Route<C>> own = routes.stream().filter(each -> each.operation().equals(operation)).toList();
+    this.keyComponents = KeyComponent.of(operation, own);
     this.operation = operation;
     this.name = Identifiers.ofWireName(operation.name());
     this.path = "/" + serviceName + "/" + name;
     this.components = new MessageType(label(operation.streamsArgument() ? "Head" : "Request"));
-    new RecordMapper(operation.message(), types).defineRequest(components, operation);
+    new RecordMapper(operation.message(), types).defineRequest(components, operation, boundComponents(own));
     this.hasHead = operation.streamsArgument() && !components.fields().isEmpty();
     this.request =
         operation
@@ -47,6 +50,20 @@ final class OperationSchema<C> implements MethodSchema<C> {
             .or(operation::replyElement)
             .map(types::message)
             .orElseGet(() -> WellKnownTypes.empty(Done.getInstance()));
+  }
+
+  /**
+   * Returns the components that the routes set from the path, the query or the whole body. Headers
+   * and cookies are excluded, because a proxy may control them.
+   */
+  private static <C> Set<String> boundComponents(List<Route<C>> routes) {
+    Set<String> bound = new HashSet<>();
+    for (Route<C> route : routes) {
+      bound.addAll(route.parameters());
+      bound.addAll(route.template().query());
+      route.request().body().ifPresent(bound::add);
+    }
+    return bound;
   }
 
   private TypeLabel label(String suffix) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,18 @@ final class RecordMapper {
     Arrays.fill(sources, NO_FIELD);
   }
 
-  /** Defines the request of an operation, which never occurs in a reply. */
-  void defineRequest(MessageType message, Operation<?> operation) {
-    addProperties(true, false);
+  /**
+   * Defines the request of an operation, which never occurs in a reply.
+   *
+   * @param bound the components that a route sets from its URL or its whole body. HTTP clients can
+   *     set them even if they are not fields of the JSON object
+   */
+  void defineRequest(MessageType message, Operation<?> operation, Set<String> bound) {
+    for (JsonField property : mapping.components()) {
+      if (property.inRequests() || bound.contains(property.javaName())) {
+        addProperty(property, true, false);
+      }
+    }
     message.define(fields, assembler(components -> operation.create(components, null)));
   }
 
@@ -110,7 +120,7 @@ final class RecordMapper {
     if (input) {
       sources[component] = fields.size();
       // Protobuf cannot distinguish an empty collection from an absent one, so it stays empty.
-      defaulted[component] = !property.required() && codec instanceof SingularField;
+      defaulted[component] = nullable && codec instanceof SingularField;
     }
     // A getter that returns another type than its field needs a protobuf field of its own.
     boolean converted = computed && mapping.component(javaName).isPresent();

@@ -39,7 +39,7 @@ record RepeatedField(ProtoType type, Class<?> container) implements FieldCodec {
         add(elements, in, depth);
       }
     } catch (IOException | RuntimeException thrown) {
-      throw MessageType.whileReading(thrown).atIndex(elements.size());
+      throw ProtoInput.whileReading(thrown).atIndex(elements.size());
     }
     return elements;
   }
