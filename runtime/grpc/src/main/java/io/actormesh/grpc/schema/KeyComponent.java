@@ -65,7 +65,8 @@ final class KeyComponent {
     }
     try {
       if (!Objects.equals(comparable.apply(parser.apply(key)), comparable.apply(content))) {
-        throw FieldProblem.unreadable("must equal the metadata entry " + ServiceSchema.KEY_METADATA);
+        throw FieldProblem.unreadable(
+            "must equal the metadata entry " + ServiceSchema.KEY_METADATA);
       }
     } catch (RuntimeException thrown) {
       throw FieldProblem.whileReading(thrown).inField(fieldName).toCodecException();

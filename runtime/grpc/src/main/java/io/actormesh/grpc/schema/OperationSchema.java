@@ -31,13 +31,15 @@ final class OperationSchema<C> implements MethodSchema<C> {
 
   OperationSchema(
       String serviceName, Operation<C> operation, List<Route<C>> routes, TypeMapper types) {
-    List<Route<C>> own = routes.stream().filter(each -> each.operation().equals(operation)).toList();
+    List<Route<C>> own =
+        routes.stream().filter(each -> each.operation().equals(operation)).toList();
     this.keyComponents = KeyComponent.of(operation, own);
     this.operation = operation;
     this.name = Identifiers.ofWireName(operation.name());
     this.path = "/" + serviceName + "/" + name;
     this.components = new MessageType(label(operation.streamsArgument() ? "Head" : "Request"));
-    new RecordMapper(operation.message(), types).defineRequest(components, operation, boundComponents(own));
+    new RecordMapper(operation.message(), types)
+        .defineRequest(components, operation, boundComponents(own));
     this.hasHead = operation.streamsArgument() && !components.fields().isEmpty();
     this.request =
         operation

@@ -44,29 +44,75 @@ sealed interface AllTypes {
       Pet pet) {}
 
   record Numbers(
-      boolean flag, byte tiny, short small, int count, long total, float ratio, double weight,
-      Year year, @Nullable Integer boxed, @Nullable Double measured, Instant at) {}
+      boolean flag,
+      byte tiny,
+      short small,
+      int count,
+      long total,
+      float ratio,
+      double weight,
+      Year year,
+      @Nullable Integer boxed,
+      @Nullable Double measured,
+      Instant at) {}
 
   record Texts(
-      char letter, String text, @Nullable String note, BigInteger big, BigDecimal amount, UUID id,
-      URI uri, Currency currency, Locale locale, Period period, LocalDate date, LocalTime time,
-      LocalDateTime dateTime, OffsetTime offsetTime, OffsetDateTime offsetDateTime,
-      ZonedDateTime zoned, YearMonth month, MonthDay day, ZoneId zone, ZoneOffset offset) {}
+      char letter,
+      String text,
+      @Nullable String note,
+      BigInteger big,
+      BigDecimal amount,
+      UUID id,
+      URI uri,
+      Currency currency,
+      Locale locale,
+      Period period,
+      LocalDate date,
+      LocalTime time,
+      LocalDateTime dateTime,
+      OffsetTime offsetTime,
+      OffsetDateTime offsetDateTime,
+      ZonedDateTime zoned,
+      YearMonth month,
+      MonthDay day,
+      ZoneId zone,
+      ZoneOffset offset) {}
 
   record Primitives(
-      byte[] bytes, char[] chars, boolean[] flags, short[] shorts, int[] ints, long[] longs,
-      float[] floats, double[] doubles, List<int[]> rows, List<byte[]> blobs, Optional<long[]> ids) {}
+      byte[] bytes,
+      char[] chars,
+      boolean[] flags,
+      short[] shorts,
+      int[] ints,
+      long[] longs,
+      float[] floats,
+      double[] doubles,
+      List<int[]> rows,
+      List<byte[]> blobs,
+      Optional<long[]> ids) {}
 
   record Containers(
-      List<Integer> ints, Set<String> tags, List<Color> colors, List<List<Long>> matrix,
-      List<Optional<String>> gaps, Optional<List<String>> names, Optional<Optional<String>> patch,
-      Optional<Color> color, Optional<Long> limit, List<Instant> times) {}
+      List<Integer> ints,
+      Set<String> tags,
+      List<Color> colors,
+      List<List<Long>> matrix,
+      List<Optional<String>> gaps,
+      Optional<List<String>> names,
+      Optional<Optional<String>> patch,
+      Optional<Color> color,
+      Optional<Long> limit,
+      List<Instant> times) {}
 
   record Maps(
-      Map<String, Tree> byText, Map<Integer, Color> byInt, Map<Long, List<String>> byLong,
-      Map<Boolean, Double> byFlag, Map<Byte, Optional<Short>> byByte,
-      Map<Color, Map<UUID, BigDecimal>> byEnum, Map<LocalDate, byte[]> byDate,
-      Map<Double, Character> byDouble, Map<Year, Instant> byYear) {}
+      Map<String, Tree> byText,
+      Map<Integer, Color> byInt,
+      Map<Long, List<String>> byLong,
+      Map<Boolean, Double> byFlag,
+      Map<Byte, Optional<Short>> byByte,
+      Map<Color, Map<UUID, BigDecimal>> byEnum,
+      Map<LocalDate, byte[]> byDate,
+      Map<Double, Character> byDouble,
+      Map<Year, Instant> byYear) {}
 
   enum Color {
     RED,

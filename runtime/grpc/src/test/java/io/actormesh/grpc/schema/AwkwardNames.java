@@ -1,6 +1,5 @@
 package io.actormesh.grpc.schema;
 
-import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.Done;
@@ -11,16 +10,37 @@ import org.apache.pekko.actor.typed.ActorRef;
 sealed interface AwkwardNames {
   /** The method has the name of its reply. */
   record Order(
-      String message, String option, String optional, String repeated, String stream, String google,
-      int fooBar, int foo_bar, int foobar, int URL, int _hidden, int größe, int 名前, int 住所, int $1,
+      String message,
+      String option,
+      String optional,
+      String repeated,
+      String stream,
+      String google,
+      int fooBar,
+      int foo_bar,
+      int foobar,
+      int URL,
+      int _hidden,
+      int größe,
+      int 名前,
+      int 住所,
+      int $1,
       Map<String, CacheEntry> cache,
       ActorRef<Sales.Order> replyTo)
       implements AwkwardNames {}
 
   record Compare(
-      Sales.Item sold, Stock.Item stored, Import service, CompareRequest request, Foo foo,
-      FooBar fooBar, Empty empty, Choice choice, List<List<Sales.Item>> soldRows,
-      List<List<Stock.Item>> storedRows, ActorRef<Done> replyTo)
+      Sales.Item sold,
+      Stock.Item stored,
+      Import service,
+      CompareRequest request,
+      Foo foo,
+      FooBar fooBar,
+      Empty empty,
+      Choice choice,
+      List<List<Sales.Item>> soldRows,
+      List<List<Stock.Item>> storedRows,
+      ActorRef<Done> replyTo)
       implements AwkwardNames {}
 
   record CacheEntry(String value) {}
@@ -32,7 +52,13 @@ sealed interface AwkwardNames {
   record Empty() {}
 
   enum Foo {
-    BAR_X, BAR_UNSPECIFIED, UNSPECIFIED, a, A, A_1, A1
+    BAR_X,
+    BAR_UNSPECIFIED,
+    UNSPECIFIED,
+    a,
+    A,
+    A_1,
+    A1
   }
 
   enum FooBar {

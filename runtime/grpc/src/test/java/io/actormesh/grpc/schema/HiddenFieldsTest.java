@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 class HiddenFieldsTest {
   sealed interface Accounts {}
 
-  record Save(Account account, @JsonIgnore boolean trusted, ActorRef<Account> replyTo) implements Accounts {}
+  record Save(Account account, @JsonIgnore boolean trusted, ActorRef<Account> replyTo)
+      implements Accounts {}
 
-  record Load(@JsonIgnore String id, @JsonIgnore String user, ActorRef<Summary> replyTo) implements Accounts {}
+  record Load(@JsonIgnore String id, @JsonIgnore String user, ActorRef<Summary> replyTo)
+      implements Accounts {}
 
   record Edit(Profile profile, ActorRef<Profile> replyTo) implements Accounts {}
 
@@ -33,7 +35,8 @@ class HiddenFieldsTest {
       @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password,
       @JsonProperty(access = JsonProperty.Access.READ_ONLY) boolean admin) {}
 
-  record Summary(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) Secret secret) {}
+  record Summary(
+      String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) Secret secret) {}
 
   record Secret(String text) {}
 
@@ -80,7 +83,12 @@ class HiddenFieldsTest {
     trusted.tag(FieldNumbers.of("trusted"), WireFormat.WIRETYPE_VARINT);
     trusted.varint(1);
 
-    Save save = (Save) client.decode("Save", client.encode("Save", "account { name: 'ann' password: 'pa55' admin: true }"), trusted.toByteArray());
+    Save save =
+        (Save)
+            client.decode(
+                "Save",
+                client.encode("Save", "account { name: 'ann' password: 'pa55' admin: true }"),
+                trusted.toByteArray());
 
     assertThat(save.account()).isEqualTo(new Account("ann", null, "pa55", false));
     assertThat(save.trusted()).isFalse();
@@ -91,7 +99,8 @@ class HiddenFieldsTest {
     Profile initial = ((Edit) client.request("Edit", "profile { label: 'x' }")).profile();
     Profile changed = ((Edit) client.request("Edit", "profile { theme: '' }")).profile();
 
-    assertThat(client.reply("Edit", initial)).contains("theme: \"dark\"", "roles_output: \"user\"", "label: \"dark/1\"");
+    assertThat(client.reply("Edit", initial))
+        .contains("theme: \"dark\"", "roles_output: \"user\"", "label: \"dark/1\"");
     assertThat(changed.theme).isEmpty();
   }
 
@@ -110,7 +119,11 @@ class HiddenFieldsTest {
         new SchemaClient<>(
             ExposedService.of(
                 ServiceContract.of("accounts", Accounts.class),
-                http -> http.get("/accounts/{id}", Load.class, route -> route.entityKey("id").requestHeader("X-User", "user"))));
+                http ->
+                    http.get(
+                        "/accounts/{id}",
+                        Load.class,
+                        route -> route.entityKey("id").requestHeader("X-User", "user"))));
     Accounts load = keyed.request("Load", "id: '7'");
 
     assertThat(keyed.schema.requiresKey()).isTrue();
@@ -119,6 +132,7 @@ class HiddenFieldsTest {
     // A path parameter makes an ignored component settable, but a header does not.
     assertThat(keyed.fieldNames("LoadRequest")).containsExactly("id");
     keyed.method("Load").checkKey(load, "7");
-    assertThatThrownBy(() -> keyed.method("Load").checkKey(load, "8")).hasMessageStartingWith("id: must equal");
+    assertThatThrownBy(() -> keyed.method("Load").checkKey(load, "8"))
+        .hasMessageStartingWith("id: must equal");
   }
 }

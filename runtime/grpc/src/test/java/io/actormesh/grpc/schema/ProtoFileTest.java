@@ -3,14 +3,14 @@ package io.actormesh.grpc.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.contract.ServiceContract;
-import org.apache.pekko.actor.typed.ActorRef;
+import io.actormesh.runtime.ingress.ExposedService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,31 +41,46 @@ class ProtoFileTest {
 
   @Test
   void reservedNumbersAreMoved() {
-    assertThat(IntStream.of(0, 1, 18_999, 19_000, 19_999, 20_000, (1 << 29) - 1).map(number -> FieldNumbers.ofTag(number << 3)))
+    assertThat(
+            IntStream.of(0, 1, 18_999, 19_000, 19_999, 20_000, (1 << 29) - 1)
+                .map(number -> FieldNumbers.ofTag(number << 3)))
         .containsExactly(20_000, 1, 18_999, 39_000, 39_999, 20_000, (1 << 29) - 1);
   }
 
   @Test
   void operationWithoutDefaultRouteIsAMethodOnlyIfARouteDeclaresIt() {
     var game = ServiceContract.of("game", Game.class);
-    var declared = ServiceSchema.of(ExposedService.of(game, http -> http.post("/pong", Pong.class)));
+    var declared =
+        ServiceSchema.of(ExposedService.of(game, http -> http.post("/pong", Pong.class)));
 
     assertThat(shop.methods()).extracting(MethodSchema::name).doesNotContain("Reset", "Subscribe");
-    assertThat(declared.methods()).extracting(MethodSchema::path).containsExactly("/game.v1.Game/Ping", "/game.v1.Game/Pong");
+    assertThat(declared.methods())
+        .extracting(MethodSchema::path)
+        .containsExactly("/game.v1.Game/Ping", "/game.v1.Game/Pong");
     assertThat(ServiceSchema.of(ExposedService.of(game)).methods()).hasSize(1);
   }
 
   @Test
   void reflectionDataCoversTheImportsAndSymbols() {
     assertThat(shop.fileDescriptors().keySet())
-        .containsExactly("web_shop/v1/web_shop.proto", "google/protobuf/duration.proto", "google/protobuf/empty.proto", "google/protobuf/timestamp.proto");
+        .containsExactly(
+            "web_shop/v1/web_shop.proto",
+            "google/protobuf/duration.proto",
+            "google/protobuf/empty.proto",
+            "google/protobuf/timestamp.proto");
     assertThat(shop.symbols())
-        .contains("web_shop.v1.WebShop", "web_shop.v1.WebShop.Place", "web_shop.v1.Line", "web_shop.v1.State");
+        .contains(
+            "web_shop.v1.WebShop",
+            "web_shop.v1.WebShop.Place",
+            "web_shop.v1.Line",
+            "web_shop.v1.State");
   }
 
   @Test
   void distinctOperationNamesStayDistinct() {
-    assertThat(Stream.of("get-a", "geta", "get-1", "get1", "get--a", "get-").map(Identifiers::ofWireName))
+    assertThat(
+            Stream.of("get-a", "geta", "get-1", "get1", "get--a", "get-")
+                .map(Identifiers::ofWireName))
         .containsExactly("GetA", "Geta", "Get_1", "Get1", "Get_A", "Get_");
   }
 
@@ -96,9 +111,11 @@ class ProtoFileTest {
   @Tag("extended")
   @ParameterizedTest
   @MethodSource("schemas")
-  void protocCompilesTheTextToTheDescriptorThatReflectionServes(ServiceSchema<?> schema, @TempDir Path folder) throws Exception {
+  void protocCompilesTheTextToTheDescriptorThatReflectionServes(
+      ServiceSchema<?> schema, @TempDir Path folder) throws Exception {
     Protoc.assumeAvailable();
-    FileDescriptorProto served = FileDescriptorProto.parseFrom(schema.fileDescriptors().get(schema.fileName()));
+    FileDescriptorProto served =
+        FileDescriptorProto.parseFrom(schema.fileDescriptors().get(schema.fileName()));
 
     assertThat(Protoc.compile(folder, schema.fileName(), schema.protoText()))
         .isEqualTo(served.toBuilder().clearSourceCodeInfo().build());
@@ -110,7 +127,8 @@ class ProtoFileTest {
     Protoc.assumeAvailable();
     var schema = SchemaClient.of("import", AwkwardNames.class).schema;
 
-    assertThat(Protoc.compile(folder, schema.fileName(), schema.protoText()).getServiceCount()).isOne();
+    assertThat(Protoc.compile(folder, schema.fileName(), schema.protoText()).getServiceCount())
+        .isOne();
     Protoc.javac(folder);
   }
 }

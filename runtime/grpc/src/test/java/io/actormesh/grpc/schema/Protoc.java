@@ -34,8 +34,8 @@ public final class Protoc {
   }
 
   /**
-   * Compiles a file in {@code folder}, and returns the descriptor. Writes the generated Java classes
-   * and stubs to the same folder. Fails on any warning.
+   * Compiles a file in {@code folder}, and returns the descriptor. Writes the generated Java
+   * classes and stubs to the same folder. Fails on any warning.
    */
   public static FileDescriptorProto compile(Path folder, String name, String text)
       throws IOException, InterruptedException {
@@ -66,19 +66,30 @@ public final class Protoc {
     } finally {
       process.destroyForcibly();
     }
-    return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("descriptors"))).getFile(0);
+    return FileDescriptorSet.parseFrom(Files.readAllBytes(folder.resolve("descriptors")))
+        .getFile(0);
   }
 
   /** Compiles all Java sources in {@code folder} to classes in the same folder. */
   public static void javac(Path folder) throws IOException {
     List<String> arguments =
         new ArrayList<>(
-            List.of("-proc:none", "-nowarn", "-encoding", "UTF-8", "-d", folder.toString(), "-cp", System.getProperty("java.class.path")));
+            List.of(
+                "-proc:none",
+                "-nowarn",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                folder.toString(),
+                "-cp",
+                System.getProperty("java.class.path")));
     try (Stream<Path> files = Files.walk(folder)) {
       files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
     }
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, errors, errors, arguments.toArray(String[]::new));
     assertThat(status).as(errors.toString(UTF_8)).isZero();
   }
 

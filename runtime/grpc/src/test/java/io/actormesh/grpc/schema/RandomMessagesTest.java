@@ -50,7 +50,8 @@ class RandomMessagesTest {
           decoded = (Echo) client.decode("Echo", bytes);
         } catch (CodecException e) {
           // The codec wraps every exception, so a defect would show only in the message.
-          assertThat(e.getMessage()).doesNotContain("Exception", "Cannot invoke", "cannot be cast", "out of bounds");
+          assertThat(e.getMessage())
+              .doesNotContain("Exception", "Cannot invoke", "cannot be cast", "out of bounds");
           rejected++;
           continue;
         }
@@ -64,7 +65,8 @@ class RandomMessagesTest {
           continue;
         }
         Echo canonical = (Echo) client.decode("Echo", reference.toByteArray());
-        assertThat(echo.encodeReply(decoded.value(), 0)).isEqualTo(echo.encodeReply(canonical.value(), 0));
+        assertThat(echo.encodeReply(decoded.value(), 0))
+            .isEqualTo(echo.encodeReply(canonical.value(), 0));
       }
     }
     assertThat(accepted).isGreaterThan(100);
@@ -86,13 +88,19 @@ class RandomMessagesTest {
 
   private byte[] asRequest(DynamicMessage value) {
     Descriptor type = client.requestType("Echo");
-    return DynamicMessage.newBuilder(type).setField(type.findFieldByName("value"), value).build().toByteArray();
+    return DynamicMessage.newBuilder(type)
+        .setField(type.findFieldByName("value"), value)
+        .build()
+        .toByteArray();
   }
 
   private byte[] mutate(byte[] valid) {
-    byte[] bytes = Arrays.copyOf(valid, random.nextInt(10) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
+    byte[] bytes =
+        Arrays.copyOf(
+            valid, random.nextInt(10) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
     for (int i = random.nextInt(3); i >= 0; i--) {
-      bytes[random.nextInt(bytes.length)] ^= (byte) (random.nextBoolean() ? 1 << random.nextInt(8) : random.nextInt());
+      bytes[random.nextInt(bytes.length)] ^=
+          (byte) (random.nextBoolean() ? 1 << random.nextInt(8) : random.nextInt());
     }
     return bytes;
   }
@@ -109,6 +117,7 @@ class RandomMessagesTest {
   private static void assertSameValue(Shape shape, Object expected, Object actual) {
     // The JSON codec is independent of the codec under test, and it writes all fields and arrays.
     JsonMessages json = new JsonMessages();
-    assertThat(new String(json.writeValue(shape, actual), UTF_8)).isEqualTo(new String(json.writeValue(shape, expected), UTF_8));
+    assertThat(new String(json.writeValue(shape, actual), UTF_8))
+        .isEqualTo(new String(json.writeValue(shape, expected), UTF_8));
   }
 }

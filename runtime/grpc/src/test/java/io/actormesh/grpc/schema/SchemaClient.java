@@ -31,7 +31,9 @@ final class SchemaClient<C> {
           FileDescriptor.buildFrom(
               FileDescriptorProto.parseFrom(schema.fileDescriptors().get(schema.fileName())),
               new FileDescriptor[] {
-                DurationProto.getDescriptor(), EmptyProto.getDescriptor(), TimestampProto.getDescriptor()
+                DurationProto.getDescriptor(),
+                EmptyProto.getDescriptor(),
+                TimestampProto.getDescriptor()
               });
     } catch (IOException | DescriptorValidationException e) {
       throw new AssertionError(schema.protoText(), e);
@@ -43,11 +45,16 @@ final class SchemaClient<C> {
   }
 
   MethodSchema<C> method(String name) {
-    return schema.methods().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    return schema.methods().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   List<String> fieldNames(String message) {
-    return file.findMessageTypeByName(message).getFields().stream().map(FieldDescriptor::getName).toList();
+    return file.findMessageTypeByName(message).getFields().stream()
+        .map(FieldDescriptor::getName)
+        .toList();
   }
 
   Descriptor requestType(String method) {
@@ -76,12 +83,14 @@ final class SchemaClient<C> {
 
   /** Decodes a request that consists of the given parts in the text format. */
   C request(String method, String... parts) {
-    return decode(method, Stream.of(parts).map(part -> encode(method, part)).toArray(byte[][]::new));
+    return decode(
+        method, Stream.of(parts).map(part -> encode(method, part)).toArray(byte[][]::new));
   }
 
   DynamicMessage parseReply(String method, byte[] bytes) {
     try {
-      return DynamicMessage.parseFrom(file.getServices().get(0).findMethodByName(method).getOutputType(), bytes);
+      return DynamicMessage.parseFrom(
+          file.getServices().get(0).findMethodByName(method).getOutputType(), bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

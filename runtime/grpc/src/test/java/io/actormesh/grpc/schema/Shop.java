@@ -16,8 +16,12 @@ import org.apache.pekko.stream.javadsl.Source;
 /** A protocol with every kind of method. The golden file {@code shop.proto} records its mapping. */
 sealed interface Shop {
   record Place(
-      String customerId, List<Line> lines, Optional<String> note, Payment payment,
-      Map<String, Long> limits, ActorRef<StatusReply<Placed>> replyTo)
+      String customerId,
+      List<Line> lines,
+      Optional<String> note,
+      Payment payment,
+      Map<String, Long> limits,
+      ActorRef<StatusReply<Placed>> replyTo)
       implements Shop {}
 
   record Count(ActorRef<Long> replyTo) implements Shop {}
@@ -30,9 +34,11 @@ sealed interface Shop {
 
   record Watch(State state, ActorRef<Source<Placed, NotUsed>> replyTo) implements Shop {}
 
-  record Upload(String name, Source<byte[], NotUsed> chunks, ActorRef<Duration> replyTo) implements Shop {}
+  record Upload(String name, Source<byte[], NotUsed> chunks, ActorRef<Duration> replyTo)
+      implements Shop {}
 
-  record Chat(Source<String, NotUsed> lines, ActorRef<Source<String, NotUsed>> replyTo) implements Shop {}
+  record Chat(Source<String, NotUsed> lines, ActorRef<Source<String, NotUsed>> replyTo)
+      implements Shop {}
 
   record Subscribe(ActorRef<String> subscriber, ActorRef<Done> replyTo) implements Shop {}
 

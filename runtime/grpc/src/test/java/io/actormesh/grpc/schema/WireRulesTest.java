@@ -58,8 +58,10 @@ class WireRulesTest {
         (Place)
             shop.request(
                 "Place",
-                "customer_id: 'a' lines { sku: 'x' } payment { credit_card { number: '1' } } limits { key: 'k' value: 1 }",
-                "customer_id: 'b' lines { sku: 'y' } payment { credit_card { cvc: 7 } } limits { key: 'k' value: 2 }");
+                "customer_id: 'a' lines { sku: 'x' } payment { credit_card { number: '1' } } limits"
+                    + " { key: 'k' value: 1 }",
+                "customer_id: 'b' lines { sku: 'y' } payment { credit_card { cvc: 7 } } limits {"
+                    + " key: 'k' value: 2 }");
 
     assertThat(place.customerId()).isEqualTo("b");
     assertThat(place.lines()).extracting(Line::sku).containsExactly("x", "y");
@@ -72,7 +74,9 @@ class WireRulesTest {
     String card = "payment { credit_card { number: '1' } }";
 
     assertThat(((Place) shop.request("Place", card, INVOICE)).payment()).isEqualTo(new Invoice());
-    assertThat(((Place) shop.request("Place", card, INVOICE, "payment { credit_card { cvc: 7 } }")).payment())
+    assertThat(
+            ((Place) shop.request("Place", card, INVOICE, "payment { credit_card { cvc: 7 } }"))
+                .payment())
         .isEqualTo(new CreditCard("", 7));
   }
 
@@ -86,10 +90,15 @@ class WireRulesTest {
 
   @Test
   void unknownFieldsOfEveryWireTypeAreSkipped() {
-    byte[] unknown = HexFormat.of().parseHex("0801" + "110102030405060708" + "1a02ffff" + "2501020304");
-    byte[] nestedGroups = HexFormat.of().parseHex("2b".repeat(100_000) + "0801" + "2c".repeat(100_000));
+    byte[] unknown =
+        HexFormat.of().parseHex("0801" + "110102030405060708" + "1a02ffff" + "2501020304");
+    byte[] nestedGroups =
+        HexFormat.of().parseHex("2b".repeat(100_000) + "0801" + "2c".repeat(100_000));
 
-    assertThat(((Sum) values.decode("Sum", unknown, nestedGroups, values.encode("Sum", "count: 5"))).count()).isEqualTo(5);
+    assertThat(
+            ((Sum) values.decode("Sum", unknown, nestedGroups, values.encode("Sum", "count: 5")))
+                .count())
+        .isEqualTo(5);
   }
 
   @ParameterizedTest
@@ -148,8 +157,10 @@ class WireRulesTest {
     children.add(new Tree("cycle", children, null));
 
     assertThat(((Plant) values.decode("Plant", deepest)).tree()).isEqualTo(tree);
-    assertThatThrownBy(() -> values.decode("Plant", tooDeep)).hasMessageEndingWith("twin: nested deeper than 100 levels");
-    assertThatThrownBy(() -> plant(children.get(0))).hasMessageEndingWith("nested deeper than 300 levels");
+    assertThatThrownBy(() -> values.decode("Plant", tooDeep))
+        .hasMessageEndingWith("twin: nested deeper than 100 levels");
+    assertThatThrownBy(() -> plant(children.get(0)))
+        .hasMessageEndingWith("nested deeper than 300 levels");
   }
 
   @Test
@@ -157,13 +168,18 @@ class WireRulesTest {
     Duration duration = Duration.ofMillis(-1500);
 
     assertThat(shop.reply("Upload", duration)).isEqualTo("seconds: -1 nanos: -500000000");
-    assertThat(((Delay) shop.request("Delay", "by { seconds: -1 nanos: -500000000 }")).by()).isEqualTo(duration);
+    assertThat(((Delay) shop.request("Delay", "by { seconds: -1 nanos: -500000000 }")).by())
+        .isEqualTo(duration);
   }
 
   @Test
   void replyThatProtobufCannotRepresentIsReported() {
-    assertRejected(() -> shop.reply("Delay", Instant.MAX), "seconds: expected a timestamp in the years 1 to 9999");
-    assertRejected(() -> shop.reply("Place", new Placed(1, State.BOOKED, Arrays.asList(1, null))), "shelves[1]: must not be null");
+    assertRejected(
+        () -> shop.reply("Delay", Instant.MAX),
+        "seconds: expected a timestamp in the years 1 to 9999");
+    assertRejected(
+        () -> shop.reply("Place", new Placed(1, State.BOOKED, Arrays.asList(1, null))),
+        "shelves[1]: must not be null");
   }
 
   @Test
@@ -181,8 +197,11 @@ class WireRulesTest {
     byte[] line = shop.encode("Chat", "value: 'hi'");
 
     assertThat(((Upload) shop.decode("Upload", head)).name()).isEqualTo("photo");
-    assertThat(shop.method("Upload").decodeElement(element, 0, element.length)).isEqualTo(new byte[0]);
-    assertRejected(() -> shop.method("Upload").decodeElement(head, 0, head.length), "head: only the first message");
+    assertThat(shop.method("Upload").decodeElement(element, 0, element.length))
+        .isEqualTo(new byte[0]);
+    assertRejected(
+        () -> shop.method("Upload").decodeElement(head, 0, head.length),
+        "head: only the first message");
     assertThat(shop.method("Chat").hasHead()).isFalse();
     assertThat(shop.decode("Chat")).isInstanceOf(Shop.Chat.class);
     assertThat(shop.method("Chat").decodeElement(line, 0, line.length)).isEqualTo("hi");
