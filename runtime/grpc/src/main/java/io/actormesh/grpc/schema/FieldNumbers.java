@@ -1,5 +1,6 @@
 package io.actormesh.grpc.schema;
 
+import java.util.Locale;
 import io.actormesh.runtime.contract.WireNames;
 
 /**
@@ -27,7 +28,6 @@ final class FieldNumbers {
   /** Returns the exception for two names of one type that have the same number. */
   static IllegalArgumentException collision(String type, String first, String second) {
     return new IllegalArgumentException(
-        "Cannot map %s to Protocol Buffers: '%s' and '%s' hash to the same number. Rename one of them."
-            .formatted(type, first, second));
+        String.format(Locale.ROOT, "Cannot map %s to Protocol Buffers: '%s' and '%s' hash to the same number. Rename one of them.", type, first, second));
   }
 }

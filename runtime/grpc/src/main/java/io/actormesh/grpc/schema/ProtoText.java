@@ -1,5 +1,6 @@
 package io.actormesh.grpc.schema;
 
+import java.util.Locale;
 import io.actormesh.runtime.contract.Operation;
 import java.util.List;
 import java.util.Set;
@@ -58,8 +59,7 @@ final class ProtoText {
       Operation<?> operation = method.operation();
       comment(comments.ofMethod(method));
       String signature =
-          "rpc %s(%s%s) returns (%s%s)"
-              .formatted(
+          String.format(Locale.ROOT, "rpc %s(%s%s) returns (%s%s)", 
                   method.name(),
                   operation.streamsArgument() ? "stream " : "",
                   reference(method.request(), scope),

@@ -1,5 +1,6 @@
 package io.actormesh.grpc.schema;
 
+import java.util.Locale;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.actormesh.runtime.codec.FieldProblem;
@@ -44,8 +45,7 @@ abstract class ProtoType {
     int actual = WireFormat.getTagWireType(tag);
     if (actual != wireType()) {
       throw FieldProblem.unreadable(
-          "expected %s (wire type %d), found wire type %d; regenerate the client from the current .proto file"
-              .formatted(name(), wireType(), actual));
+          String.format(Locale.ROOT, "expected %s (wire type %d), found wire type %d; regenerate the client from the current .proto file", name(), wireType(), actual));
     }
   }
 
