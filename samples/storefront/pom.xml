@@ -17,6 +17,11 @@
   </properties>
 
   <dependencies>
+    <!-- Serves the exposed contracts as gRPC services too. -->
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-grpc</artifactId>
+    </dependency>
     <!-- Required by the service that uses persistent actors. -->
     <dependency>
       <groupId>io.actormesh</groupId>
