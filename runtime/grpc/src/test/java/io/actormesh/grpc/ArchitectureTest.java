@@ -13,7 +13,8 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule NO_CYCLES = slices().matching("io.actormesh.grpc.(**)").should().beFreeOfCycles();
+  static final ArchRule NO_CYCLES =
+      slices().matching("io.actormesh.grpc.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule SCHEMA_DOES_NO_IO =

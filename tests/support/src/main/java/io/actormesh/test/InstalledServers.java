@@ -11,18 +11,23 @@ public final class InstalledServers {
 
   private InstalledServers() {}
 
+  /** Returns the directory into which {@code ./test} installs programs and libraries. */
+  public static Path cache() {
+    return Path.of(
+        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
+            .orElse(System.getProperty("user.home") + "/.cache"),
+        "actormesh");
+  }
+
   /**
    * Finds an executable on the {@code PATH} or in the cache into which {@code ./test} installs it.
    *
    * @param folder the directory of the executable, relative to the cache of {@code ./test}
    */
   public static Optional<Path> findExecutable(String name, String folder) {
-    String cache =
-        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .orElse(System.getProperty("user.home") + "/.cache");
     return Stream.concat(
             Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)),
-            Stream.of(cache + "/actormesh/" + folder))
+            Stream.of(cache().resolve(folder).toString()))
         .map(directory -> Path.of(directory, name))
         .filter(Files::isExecutable)
         .findFirst();
