@@ -1,4 +1,5 @@
-# Allows nodes to discover the pods of their mesh. They need no other Kubernetes API access.
+# Allows nodes to discover the pods of their mesh and the endpoints of external services. They need no other
+# Kubernetes API access.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -14,6 +15,10 @@ rules:
   - apiGroups: [""]
     resources: ["pods"]
     verbs: ["get", "watch", "list"]
+  # This rule is needed only for external services with discovery = kubernetes.
+  - apiGroups: ["discovery.k8s.io"]
+    resources: ["endpointslices"]
+    verbs: ["list"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

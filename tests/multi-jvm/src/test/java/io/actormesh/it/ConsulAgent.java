@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import java.util.function.Consumer;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -198,7 +199,13 @@ final class ConsulAgent implements AutoCloseable {
 
   /** Registers a service instance that is not a mesh node. */
   void register(String service, int port) throws IOException, InterruptedException {
+    register(service, port, body -> {});
+  }
+
+  /** Registers an instance with additional fields, such as tags or a check. */
+  void register(String service, int port, Consumer<ObjectNode> fields) throws IOException, InterruptedException {
     ObjectNode body = JSON.createObjectNode();
+    fields.accept(body);
     body.put("ID", service + port).put("Name", service);
     body.put("Address", "127.0.0.1").put("Port", port);
     assertThat(send("PUT", "/v1/agent/service/register", body.toString()).statusCode())

@@ -1,5 +1,8 @@
 package io.actormesh.it;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import io.actormesh.test.UnusedPorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,7 +53,12 @@ class ConsulExternalTest {
     HttpServer two = server("two");
     try (ConsulAgent agent = ConsulAgent.start(folder)) {
       agent.register("billing", one.getAddress().getPort());
-      agent.register("billing", two.getAddress().getPort());
+      agent.register("billing", two.getAddress().getPort(), body -> {
+        body.putArray("Tags").add("canary").add("tier=gold");
+        body.putObject("Meta").put("version", "v2");
+      });
+      // A TTL check is critical until it is first updated.
+      agent.register("billing", UnusedPorts.next(), body -> body.putObject("Check").put("TTL", "1h"));
       awaitCondition(() -> agent.passingInstances("billing").size() == 2);
       // The DNS lookup for this service returns only an IP address, so the port must be configured.
       String site =
@@ -62,6 +70,9 @@ class ConsulExternalTest {
       try {
         ExternalClient billing = node.external("billing");
         awaitCondition(() -> respondingServers(billing).equals(Set.of("one", "two")));
+        assertThat(admin(node, "/mesh/v1/services").toString()).contains("\"instances\":2");
+        assertThat(admin(node, "/mesh/v1/services/billing").toString())
+            .contains("\"canary\":\"true\"", "\"tier\":\"gold\"", "\"version\":\"v2\"");
         ExternalClient byDns = node.external("billing-by-dns");
         awaitCondition(() -> respondingServers(byDns).equals(Set.of("one", "two")));
         assertThat(node.external("site").send("/host", HttpRequest.Builder::GET))
@@ -75,6 +86,7 @@ class ConsulExternalTest {
         agent.deregister("billing", one.getAddress().getPort());
         awaitCondition(() -> respondingServers(billing).equals(Set.of("two")));
         agent.kill();
+        awaitCondition(() -> admin(node, "/mesh/v1/check").toString().contains("billing failed, so the last known instances are used"));
         assertThat(respondingServers(billing)).containsExactly("two");
       } finally {
         node.kill().toCompletableFuture().orTimeout(30, SECONDS).join();
@@ -83,6 +95,10 @@ class ConsulExternalTest {
       one.stop(0);
       two.stop(0);
     }
+  }
+
+  private static JsonNode admin(MeshNode node, String path) throws IOException {
+    return Http.json(URI.create("http://127.0.0.1:" + node.adminPort() + path));
   }
 
   private static Set<String> respondingServers(ExternalClient client) {

@@ -114,7 +114,9 @@ class ManifestsTest {
         .satisfies(subject -> assertThat(subject.getName()).isEqualTo(account));
     assertThat(binding.getRoleRef().getName()).isEqualTo(role.getMetadata().getName());
     PolicyRule rule = role.getRules().get(0);
-    assertThat(role.getRules()).hasSize(1);
+    assertThat(role.getRules()).hasSize(2);
+    assertThat(role.getRules().get(1).getResources()).containsExactly("endpointslices");
+    assertThat(role.getRules().get(1).getVerbs()).containsExactly("list");
     assertThat(rule.getResources()).containsExactly("pods");
     assertThat(rule.getVerbs()).containsExactlyInAnyOrder("get", "watch", "list");
   }

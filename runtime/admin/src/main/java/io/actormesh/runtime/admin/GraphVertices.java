@@ -58,7 +58,8 @@ final class GraphVertices {
       return service(edge.service());
     }
     int slash = endpoint.lastIndexOf('/');
-    return instance(edge.service(), endpoint, endpoint.substring(0, Math.max(0, slash)));
+    // The endpoint of an external service is an address, which takes the place of the node.
+    return instance(edge.service(), endpoint, slash < 0 ? endpoint : endpoint.substring(0, slash));
   }
 
   @CanIgnoreReturnValue

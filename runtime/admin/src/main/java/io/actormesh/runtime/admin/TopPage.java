@@ -28,9 +28,7 @@ record TopPage(StatsScope scope, List<Row> rows, List<String> missing) {
     for (NodeStats node : stats.nodes()) {
       for (EdgeReport edge : node.edges()) {
         String endpoint = edge.endpoint();
-        RowKey key =
-            new RowKey(
-                edge.service(), endpoint.substring(0, Math.max(0, endpoint.lastIndexOf('/'))));
+        RowKey key = new RowKey(edge.service(), node(endpoint));
         groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(edge);
       }
     }
@@ -39,5 +37,11 @@ record TopPage(StatsScope scope, List<Row> rows, List<String> missing) {
         (key, edges) -> rows.add(new Row(key.service(), key.node(), CallSummary.of(edges))));
     rows.sort(Comparator.comparingDouble((Row row) -> row.calls().callsPerSecond()).reversed());
     return new TopPage(scope, rows, stats.missing());
+  }
+
+  /** Returns the node of an endpoint, the address of an external endpoint, or an empty string. */
+  private static String node(String endpoint) {
+    int slash = endpoint.lastIndexOf('/');
+    return slash < 0 && endpoint.contains(":") ? endpoint : endpoint.substring(0, Math.max(0, slash));
   }
 }

@@ -40,10 +40,10 @@ final class PolicyWarnings {
     ServicePolicy policy = prospect.policy();
     return Stream.of(
             UnreachableRuleWarnings.of(policy),
-            emptyGroupWarnings(policy),
+            prospect.external() ? Stream.<String>empty() : emptyGroupWarnings(policy),
             new UnknownCallerWarnings(mesh, groups).of(policy),
             ejectionWarnings(policy),
-            idempotencyWarnings(prospect))
+            prospect.external() ? Stream.<String>empty() : idempotencyWarnings(prospect))
         .flatMap(warnings -> warnings)
         .map(warning -> policy.service() + ": " + warning)
         .toList();

@@ -49,6 +49,10 @@ final class KnownService {
     return !contract.isEmpty();
   }
 
+  boolean isExternal() {
+    return externalResolver != null;
+  }
+
   void setRoutes(Set<String> exposed) {
     routes = exposed;
   }

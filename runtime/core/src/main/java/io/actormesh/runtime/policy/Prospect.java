@@ -8,10 +8,17 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param effective the policy in displayable form, with the origin of each value
  * @param idempotent the operations that the contract declares idempotent
+ * @param external whether the policy belongs to an external service, which has neither a contract
+ *     nor endpoints in the registry
  * @hidden
  */
 @ApiStatus.Internal
-public record Prospect(ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent) {
+public record Prospect(ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent, boolean external) {
+
+  /** Creates the prospect of a mesh service. */
+  public Prospect(ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent) {
+    this(policy, effective, idempotent, false);
+  }
 
   public Prospect {
     idempotent = Set.copyOf(idempotent);

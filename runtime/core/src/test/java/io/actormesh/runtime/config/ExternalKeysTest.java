@@ -27,6 +27,17 @@ class ExternalKeysTest {
   }
 
   @Test
+  void reportsInvalidEndpointsAndHealthCheck() {
+    assertThat(problems("external.billing.endpoints = [{ address = \"a:1\", labels.tier = gold }]")).isEmpty();
+    assertThat(problems("external.billing { discovery = dns, health-check = health, endpoints = [{ address = a }, { address = \"b:1\", wieght = 2 }] }"))
+        .containsExactlyInAnyOrder(
+            "actormesh.external.billing.discovery",
+            "actormesh.external.billing.health-check",
+            "actormesh.external.billing.endpoints[0].address",
+            "actormesh.external.billing.endpoints[1].wieght");
+  }
+
+  @Test
   void reportsInvalidConsulSettings() {
     assertThat(problems("consul { token = a, token-file = b, address = \"localhost:8500\" }"))
         .containsExactlyInAnyOrder("actormesh.consul.address", "actormesh.consul.token");

@@ -1,0 +1,225 @@
+package io.actormesh.testkit;
+
+import org.junit.jupiter.api.AfterAll;
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Baggage;
+import org.junit.jupiter.api.BeforeAll;
+import java.io.ByteArrayInputStream;
+import io.actormesh.runtime.call.CallContext;
+import java.util.concurrent.CompletableFuture;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import java.time.Duration;
+import io.actormesh.runtime.failure.EndpointLost;
+import io.actormesh.runtime.external.ExternalReply;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.testkit.MeshCluster;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.NoRoute;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.failure.Phase;
+import io.actormesh.runtime.call.Priority;
+import java.util.Random;
+import io.actormesh.runtime.failure.Started;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import io.actormesh.runtime.call.Ticker;
+import java.util.concurrent.TimeUnit;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.test.UnusedPorts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+
+/** Tests the responses, failures and retries of {@link ExternalClient}. */
+class ExternalClientTest {
+
+  private static final Backend ONE = new Backend("one");
+  private static final Backend TWO = new Backend("two");
+  private static final int RESTARTING_PORT = UnusedPorts.next();
+  private static MeshCluster mesh;
+
+  @BeforeAll
+  static void start() {
+    String config =
+        """
+        actormesh.external {
+          billing.endpoints = [ONE]
+          pair.endpoints = [ONE, TWO]
+          half.endpoints = [ONE, DOWN_A]
+          down.endpoints = [DOWN_A, DOWN_B]
+          restarting.endpoints = [{ address = "127.0.0.1:RESTARTING" }]
+          hurried { endpoints = [ONE], deadline = 200 ms }
+          bounded { endpoints = [ONE], max-in-flight = 1, max-reply = 1 KiB }
+          empty.discovery = config
+          listed.discovery = config
+          greeter.endpoints = [ONE]
+        }
+        pekko.discovery.config.services {
+          empty.endpoints = []
+          listed.endpoints = [{ host = "127.0.0.1", port = LISTED }]
+        }
+        # These rules are meant for the mesh's own services.
+        actormesh.services.default { idempotent = on, access.default = deny }
+        actormesh.services.greeter.access.default = allow
+        """
+            .replace("ONE", ONE.endpoint())
+            .replace("TWO", TWO.endpoint())
+            .replace("DOWN_A", "{ address = \"127.0.0.1:" + UnusedPorts.next() + "\" }")
+            .replace("DOWN_B", "{ address = \"127.0.0.1:" + UnusedPorts.next() + "\" }")
+            .replace("RESTARTING", Integer.toString(RESTARTING_PORT))
+            .replace("LISTED", ONE.address().replace("127.0.0.1:", ""));
+    mesh =
+        MeshCluster.builder().nodes(1).config(config).each((node, index) -> node.host(Greeter.CONTRACT, Greeter::create)).start();
+  }
+
+  @AfterAll
+  static void stop() {
+    ONE.close();
+    TWO.close();
+    mesh.close();
+  }
+
+  @Test
+  void returnsErrorStatusAsReplyAndPropagatesTrace() {
+    TraceContext trace = TraceContext.root(new Random(1));
+
+    ExternalReply reply = join(during(Duration.ofSeconds(30), 1, trace, () -> post("billing", "/missing?a=b")));
+
+    assertThat(reply.status()).isEqualTo(404);
+    assertThat(reply.header("X-Trace").orElse("")).contains(trace.traceId());
+    assertThat(reply.text()).isEqualTo("POST /missing?a=b pay");
+  }
+
+  @Test
+  void streamsBodyOfUnknownLength() {
+    String body = "x".repeat(1 << 20);
+    var publisher = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body.getBytes(UTF_8)));
+
+    ExternalReply reply = join(mesh.external("billing").send("/", request -> request.PUT(publisher)));
+
+    assertThat(reply.text()).isEqualTo("PUT / " + body);
+  }
+
+  @Test
+  void skipsUnreachableAddress() {
+    for (int i = 0; i < 20; i++) {
+      assertThat(join(post("half", "/")).status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void failsAsNotStartedIfNoAddressIsReachable() {
+    for (int i = 0; i < 2; i++) {
+      MeshFailure failure = failure(get("down", "/"));
+
+      assertThat(failure).isInstanceOf(NoRoute.class);
+      assertThat(failure.attempts()).hasSize(2);
+      assertThat(failure.started()).isEqualTo(Started.NO);
+    }
+  }
+
+  @Test
+  void callsOnlyAddressAsSoonAsItHasRestarted() {
+    assertThat(failure(get("restarting", "/"))).isInstanceOf(NoRoute.class);
+
+    try (Backend restarted = new Backend("new", RESTARTING_PORT)) {
+      assertThat(join(get("restarting", "/")).status()).isEqualTo(200);
+      assertThat(restarted.requests).hasValue(1);
+    }
+  }
+
+  @Test
+  void retriesPossiblyReceivedRequestOnlyIfMethodIsIdempotentAndParentIsNoRetry() {
+    int before = ONE.requests.get() + TWO.requests.get();
+    MeshFailure failure = failure(post("pair", "/drop"));
+    assertThat(failure).isInstanceOf(EndpointLost.class);
+    assertThat(failure.started()).isEqualTo(Started.MAYBE);
+    assertThat(ONE.requests.get() + TWO.requests.get()).isEqualTo(before + 1);
+
+    assertThat(failure(get("pair", "/drop")).attempts()).hasSize(2);
+    assertThat(failure(during(Duration.ofSeconds(30), 2, null, () -> get("pair", "/drop"))).attempts()).hasSize(1);
+  }
+
+  @Test
+  void earlierDeadlineApplies() {
+    MeshFailure configured = failure(get("hurried", "/slow"));
+    assertThat(configured).isInstanceOf(DeadlineExceeded.class).hasMessageContaining("hurried//slow");
+
+    var inherited =
+        during(Duration.ofMillis(100), 1, null,
+            () -> mesh.external("hurried").send("/slow", HttpRequest.Builder::GET, Duration.ofMinutes(1)));
+    assertThat(failure(inherited)).isInstanceOf(DeadlineExceeded.class);
+
+    var expired = during(Duration.ofMillis(-1), 1, null, () -> get("hurried", "/"));
+    assertThat(((DeadlineExceeded) failure(expired)).phase()).isEqualTo(Phase.UNSENT);
+  }
+
+  @Test
+  void timeoutOfRequestLimitsEachAttempt() {
+    var reply = mesh.external("billing").send("/slow", request -> request.timeout(Duration.ofMillis(100)));
+
+    assertThat(failure(reply)).isInstanceOf(EndpointLost.class);
+  }
+
+  @Test
+  void callsInFlightAndRepliesAreBounded() {
+    CompletableFuture<ExternalReply> first = get("bounded", "/slow");
+
+    assertThat(failure(get("bounded", "/")).detail().limit()).contains(new LimitReached("external.max-in-flight", 1, false));
+    first.cancel(true);
+
+    assertThat(failure(get("bounded", "/large")).code()).isEqualTo(FailureCode.REPLY_TOO_LARGE);
+    assertThat(join(get("bounded", "/")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void usesPekkoDiscoveryMethod() {
+    assertThat(join(get("listed", "/")).status()).isEqualTo(200);
+    assertThat(failure(get("empty", "/"))).isInstanceOf(NoRoute.class).hasMessageContainingAll("(config)", "no addresses");
+  }
+
+  @Test
+  void rejectsInvalidPath() {
+    assertThatThrownBy(() -> get("billing", "invoices")).isInstanceOf(IllegalArgumentException.class);
+    assertThat(failure(get("billing", "/a b")).code()).isEqualTo(FailureCode.NOT_SERIALIZABLE);
+  }
+
+  @Test
+  void meshServiceAndExternalServiceMayShareName() {
+    assertThat(join(get("greeter", "/")).header("x-name")).contains("one");
+    assertThat(mesh.client(Greeter.CONTRACT).<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Ann", replyTo)))
+        .succeedsWithin(Duration.ofSeconds(30));
+  }
+
+  private static CompletableFuture<ExternalReply> get(String service, String path) {
+    return mesh.external(service).send(path, HttpRequest.Builder::GET);
+  }
+
+  private static CompletableFuture<ExternalReply> post(String service, String path) {
+    return mesh.external(service).send(path, request -> request.POST(BodyPublishers.ofString("pay")));
+  }
+
+  /** Runs code as if it were handling a call with the given remaining time and attempt number. */
+  private static <T> T during(Duration remaining, int attempt, @Nullable TraceContext trace, Supplier<T> code) {
+    long deadline = Ticker.system().nowNanos() + remaining.toNanos();
+    CallContext previous =
+        AmbientContext.enter(
+            new CallContext("shop", "order", "test", Priority.NORMAL, deadline, attempt, trace, null, Baggage.EMPTY));
+    try {
+      return code.get();
+    } finally {
+      AmbientContext.leave(previous);
+    }
+  }
+
+  static ExternalReply join(CompletableFuture<ExternalReply> future) {
+    return future.orTimeout(30, TimeUnit.SECONDS).join();
+  }
+
+  static MeshFailure failure(CompletableFuture<ExternalReply> future) {
+    return (MeshFailure) future.handle((done, failure) -> failure).orTimeout(30, TimeUnit.SECONDS).join();
+  }
+}
