@@ -76,7 +76,8 @@ final class ExternalFailures {
     String cause = failure.getMessage() + ".";
     return switch (failure.kind()) {
       case CANCELLED -> failure(FailureCode.CANCELLED, started, Evidence.FINAL, cause);
-      case INVALID_REQUEST, REQUEST_BODY ->
+      case REQUEST_BODY -> failure(FailureCode.ARGUMENT_FAILED, started, Evidence.FINAL, cause);
+      case INVALID_REQUEST ->
           failure(FailureCode.NOT_SERIALIZABLE, started, Evidence.FINAL, cause);
       case POOL_EXHAUSTED -> failure(FailureCode.NO_CREDIT, false, Evidence.UNSENT, cause);
       case TOO_LARGE ->

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.external;
 
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
@@ -52,9 +53,11 @@ public final class ExternalClient {
   private final ExternalCalls calls;
   private final @Nullable String owner;
   private final Executor callbacks;
+  private final ActorSystem<?> system;
 
   ExternalClient(
-      ExternalSettings settings, ExternalCalls calls, @Nullable String owner, Executor callbacks) {
+      ExternalSettings settings, ExternalCalls calls, @Nullable String owner, Executor callbacks, ActorSystem<?> system) {
+    this.system = system;
     this.settings = settings;
     this.calls = calls;
     this.owner = owner;
@@ -109,6 +112,16 @@ public final class ExternalClient {
   @ApiStatus.Internal
   public long maxReply() {
     return settings.maxReply();
+  }
+
+  /**
+   * Returns the actor system that runs request streams.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ActorSystem<?> system() {
+    return system;
   }
 
   private CompletableFuture<ExternalReply> start(

@@ -23,10 +23,10 @@ import org.jetbrains.annotations.ApiStatus;
  * @param port the port for addresses that the lookup returns without one
  * @param secure whether the service is called over HTTPS
  * @param tls the client certificate and trusted CAs for HTTPS
- * @param lookupInterval how long a lookup result is cached before it is refreshed
+ * @param lookupInterval the interval between lookups
  * @param connectTimeout the timeout for establishing a connection
  * @param deadline the default deadline of a call
- * @param maxAttempts the maximum number of addresses that one call tries
+ * @param maxAttempts the maximum number of attempts per call
  * @param maxInFlight the maximum number of concurrent calls
  * @param maxReply the maximum size of a response body, in bytes
  * @param serverName the name for the {@code Host} header and for TLS, if it is configured

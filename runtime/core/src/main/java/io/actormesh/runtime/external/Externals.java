@@ -40,6 +40,7 @@ public final class Externals implements AutoCloseable {
 
   private record ClientKey(String service, @Nullable String owner) {}
 
+  private final ActorSystem<?> system;
   private final Config external;
   private final ExternalEnvironment environment;
   private final InstanceSources sources;
@@ -54,6 +55,7 @@ public final class Externals implements AutoCloseable {
    * @param external the {@code actormesh.external} section
    */
   public Externals(ActorSystem<?> system, Config external, ExternalEnvironment environment) {
+    this.system = system;
     this.external = external;
     this.environment = environment;
     this.sources = new InstanceSources(system);
@@ -95,7 +97,7 @@ public final class Externals implements AutoCloseable {
         new ClientKey(service, owner),
         key -> {
           Service started = service(service);
-          return new ExternalClient(started.settings(), started.calls(), owner, environment.callbacks());
+          return new ExternalClient(started.settings(), started.calls(), owner, environment.callbacks(), system);
         });
   }
 
