@@ -19,6 +19,7 @@
     <module>feed</module>
     <module>resilience</module>
     <module>overload</module>
+    <module>polyglot</module>
     <module>demo</module>
   </modules>
 

@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.actormesh</groupId>
+    <artifactId>actormesh-samples</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>actormesh-sample-polyglot</artifactId>
+  <name>Actormesh sample: polyglot</name>
+
+  <properties>
+    <main.class>io.actormesh.samples.polyglot.PolyglotApp</main.class>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-grpc</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>polyglot</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,50 @@
+package io.actormesh.samples.polyglot;
+
+import com.google.protobuf.StringValue;
+import io.actormesh.grpc.client.GrpcClient;
+import io.actormesh.grpc.client.GrpcMethod;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.ServiceClients;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.StatusReply;
+
+/** An actor that gets its greetings from the external gRPC service {@code translator}. */
+public final class Greeter {
+  public static final ServiceContract<Command> CONTRACT =
+      ServiceContract.of("greeter", Command.class);
+
+  private static final GrpcMethod<StringValue> TRANSLATE =
+      GrpcMethod.of("translator.v1.Translator/Translate", StringValue.parser()).idempotent();
+
+  public sealed interface Command {}
+
+  public record Greet(String name, ActorRef<StatusReply<Greeting>> replyTo) implements Command {}
+
+  public record Greeting(String text) {}
+
+  private Greeter() {}
+
+  public static Behavior<Command> create(ServiceClients clients) {
+    GrpcClient translator = GrpcClient.of(clients.external("translator"));
+    return Behaviors.receive(Command.class)
+        .onMessage(Greet.class, greet -> onGreet(greet, translator))
+        .build();
+  }
+
+  private static Behavior<Command> onGreet(Greet greet, GrpcClient translator) {
+    CompletableFuture<StringValue> text = translator.call(TRANSLATE, StringValue.of(greet.name()));
+    var unused =
+        text.whenComplete(
+            (reply, failure) ->
+                greet
+                    .replyTo()
+                    .tell(
+                        failure == null
+                            ? StatusReply.success(new Greeting(reply.getValue()))
+                            : StatusReply.error(failure)));
+    return Behaviors.same();
+  }
+}

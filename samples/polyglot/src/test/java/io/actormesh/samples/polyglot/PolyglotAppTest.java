@@ -1,0 +1,35 @@
+package io.actormesh.samples.polyglot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Tag("extended")
+class PolyglotAppTest {
+
+  @Test
+  @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void splitsTrafficAndLosesNoCallWhenInstanceIsKilled() throws Exception {
+    Process check = new ProcessBuilder("node", "-e", "require.resolve('@grpc/grpc-js')").start();
+    assumeTrue(check.waitFor() == 0, "gRPC for Node.js is not installed");
+    List<String> lines = new ArrayList<>();
+
+    boolean succeeded = new PolyglotApp(Path.of("node"), lines::add).run();
+
+    String output = String.join("\n", lines);
+    assertThat(succeeded).as(output).isTrue();
+    String[] phases = output.split("\n\n", -1);
+    assertThat(phases[1]).contains("(v1-a)", "(v1-b)").doesNotContain("(v2)");
+    Matcher canary = Pattern.compile("(\\d+) .*\\(v2\\)").matcher(phases[2]);
+    assertThat(canary.find()).as(output).isTrue();
+    assertThat(Integer.parseInt(canary.group(1))).isBetween(50, 150);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.samples.polyglot;
+
+import org.jspecify.annotations.NullMarked;
