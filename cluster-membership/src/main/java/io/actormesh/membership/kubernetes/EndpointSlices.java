@@ -1,23 +1,23 @@
 package io.actormesh.membership.kubernetes;
 
-import org.jetbrains.annotations.ApiStatus;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
+import io.actormesh.membership.MembershipException;
 import java.time.Duration;
-import java.util.concurrent.Executor;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import io.actormesh.membership.MembershipException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Lists the endpoints of a Kubernetes Service from its EndpointSlices. A slice does not contain the
@@ -47,7 +47,11 @@ public final class EndpointSlices {
    * @param executor the executor that reads the service account's files
    */
   public EndpointSlices(
-      Config apiConfig, Map<String, String> environment, String name, Optional<String> portName, Executor executor) {
+      Config apiConfig,
+      Map<String, String> environment,
+      String name,
+      Optional<String> portName,
+      Executor executor) {
     this.api = new KubernetesApi(KubernetesSettings.from(apiConfig, environment), executor);
     this.name = name;
     this.portName = portName;
@@ -62,19 +66,28 @@ public final class EndpointSlices {
    */
   public CompletionStage<List<SliceEndpoint>> lookUp(Duration timeout) {
     String[] parts = name.split("\\.", 3);
-    return CompletableFuture.supplyAsync(() -> parts.length > 1 ? parts[1] : api.namespace(), executor)
+    return CompletableFuture.supplyAsync(
+            () -> parts.length > 1 ? parts[1] : api.namespace(), executor)
         .thenCompose(namespace -> lookUp(parts[0], namespace, timeout));
   }
 
-  private CompletionStage<List<SliceEndpoint>> lookUp(String service, String namespace, Duration timeout) {
+  private CompletionStage<List<SliceEndpoint>> lookUp(
+      String service, String namespace, Duration timeout) {
     String selector = "kubernetes.io/service-name=" + service;
-    return api.list("/apis/discovery.k8s.io/v1", namespace, "endpointslices", "labelSelector", selector, timeout)
+    return api.list(
+            "/apis/discovery.k8s.io/v1",
+            namespace,
+            "endpointslices",
+            "labelSelector",
+            selector,
+            timeout)
         .thenCompose(
             slices -> readNewPods(slices, namespace, timeout).thenApply(done -> endpoints(slices)));
   }
 
   /** Reads the pods one at a time, so that a large Service does not flood the API server. */
-  private CompletableFuture<?> readNewPods(List<JsonNode> slices, String namespace, Duration timeout) {
+  private CompletableFuture<?> readNewPods(
+      List<JsonNode> slices, String namespace, Duration timeout) {
     Set<PodId> pods = new HashSet<>();
     for (JsonNode slice : slices) {
       slice.path("endpoints").forEach(endpoint -> pod(endpoint).ifPresent(pods::add));
@@ -86,8 +99,16 @@ public final class EndpointSlices {
       chain =
           chain
               .thenCompose(
-                  done -> api.list("/api/v1", namespace, "pods", "fieldSelector", "metadata.name=" + pod.name(), timeout))
-              .thenAccept(found -> podLabels.put(pod, found.isEmpty() ? Map.of() : labels(found.get(0))));
+                  done ->
+                      api.list(
+                          "/api/v1",
+                          namespace,
+                          "pods",
+                          "fieldSelector",
+                          "metadata.name=" + pod.name(),
+                          timeout))
+              .thenAccept(
+                  found -> podLabels.put(pod, found.isEmpty() ? Map.of() : labels(found.get(0))));
     }
     return chain;
   }
@@ -103,28 +124,35 @@ public final class EndpointSlices {
       }
       OptionalInt port = port(slice);
       if (port.isPresent()) {
-        slice.path("endpoints").forEach(each -> endpoints.add(endpoint(slice, each, port.getAsInt())));
+        slice
+            .path("endpoints")
+            .forEach(each -> endpoints.add(endpoint(slice, each, port.getAsInt())));
       } else {
         slice.path("ports").forEach(each -> otherPorts.add(each.path("name").asText()));
       }
     }
     if (endpoints.isEmpty() && !otherPorts.isEmpty()) {
       throw new MembershipException(
-          "The Kubernetes Service " + name + portName.map(port -> " has no port named " + port).orElse(" has several ports"),
+          "The Kubernetes Service "
+              + name
+              + portName.map(port -> " has no port named " + port).orElse(" has several ports"),
           "Set port-name of the external service to one of " + otherPorts + ".");
     }
     return endpoints;
   }
 
   private static boolean hasEndpoints(JsonNode slice, String addressType) {
-    return slice.path("addressType").asText().equals(addressType) && !slice.path("endpoints").isEmpty();
+    return slice.path("addressType").asText().equals(addressType)
+        && !slice.path("endpoints").isEmpty();
   }
 
   /** Returns the selected port, 0 if the slice has no ports, or empty if none can be selected. */
   private OptionalInt port(JsonNode slice) {
     JsonNode ports = slice.path("ports");
     if (portName.isEmpty()) {
-      return ports.size() > 1 ? OptionalInt.empty() : OptionalInt.of(ports.path(0).path("port").asInt());
+      return ports.size() > 1
+          ? OptionalInt.empty()
+          : OptionalInt.of(ports.path(0).path("port").asInt());
     }
     for (JsonNode port : ports) {
       if (port.path("name").asText().equals(portName.get())) {
@@ -159,7 +187,11 @@ public final class EndpointSlices {
 
   private static Map<String, String> labels(JsonNode resource) {
     Map<String, String> labels = new HashMap<>();
-    resource.path("metadata").path("labels").properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+    resource
+        .path("metadata")
+        .path("labels")
+        .properties()
+        .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
     return labels;
   }
 }

@@ -61,10 +61,22 @@ final class KubernetesApi {
    * @param parameter {@code labelSelector} or {@code fieldSelector}
    */
   CompletableFuture<List<JsonNode>> list(
-      String group, String namespace, String resource, String parameter, String selector, Duration timeout) {
+      String group,
+      String namespace,
+      String resource,
+      String parameter,
+      String selector,
+      Duration timeout) {
     URI api = settings.address();
     String path =
-        group + "/namespaces/" + namespace + "/" + resource + "?" + parameter + "="
+        group
+            + "/namespaces/"
+            + namespace
+            + "/"
+            + resource
+            + "?"
+            + parameter
+            + "="
             + URLEncoder.encode(selector, StandardCharsets.UTF_8);
     HttpRequest request =
         HttpRequest.newBuilder(api.resolve(path))
@@ -100,7 +112,8 @@ final class KubernetesApi {
     }
   }
 
-  private static List<JsonNode> read(String resource, String namespace, HttpResponse<String> response) {
+  private static List<JsonNode> read(
+      String resource, String namespace, HttpResponse<String> response) {
     JsonNode body = parseJson(response.body());
     if (response.statusCode() != OK) {
       throw KubernetesErrors.errorResponse(

@@ -43,7 +43,8 @@ final class KubernetesErrors {
   }
 
   /** Returns the exception for an error response from the API server. */
-  static MembershipException errorResponse(int status, String message, String resource, String namespace) {
+  static MembershipException errorResponse(
+      int status, String message, String resource, String namespace) {
     String detail = message.isEmpty() ? "" : ": " + message;
     return switch (status) {
       case UNAUTHORIZED ->
@@ -54,7 +55,9 @@ final class KubernetesErrors {
       case FORBIDDEN ->
           new MembershipException(
               "This pod's service account is not allowed to list " + resource + " (403)" + detail,
-              "Grant the service account a Role with the list verb for " + resource + " in namespace "
+              "Grant the service account a Role with the list verb for "
+                  + resource
+                  + " in namespace "
                   + namespace
                   + ", and a RoleBinding, as in deploy/kubernetes/access.yaml.");
       default ->

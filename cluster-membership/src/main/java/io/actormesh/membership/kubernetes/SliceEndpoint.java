@@ -1,7 +1,7 @@
 package io.actormesh.membership.kubernetes;
 
-import org.jetbrains.annotations.ApiStatus;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An endpoint of a Kubernetes Service.

@@ -1,17 +1,17 @@
 package io.actormesh.router.cluster;
 
-import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.router.CallerLocality;
-import java.util.stream.Collectors;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.EndpointState;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.Set;
-import java.util.function.Supplier;
 import io.actormesh.router.TrackRecord;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The writer of a route whose endpoints come from service discovery instead of the registry.
@@ -51,7 +51,8 @@ public final class ExternalRoute {
    */
   public synchronized void update(List<Endpoint> endpoints) {
     EndpointSet existing = route.endpoints();
-    if (endpoints.equals(existing.endpoints()) && callerLocality.equals(existing.callerLocality())) {
+    if (endpoints.equals(existing.endpoints())
+        && callerLocality.equals(existing.callerLocality())) {
       return;
     }
     if (initial.isEmpty()) {

@@ -1,17 +1,18 @@
 package io.actormesh.testkit;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An HTTP server that stands in for an instance of an external service. */
 final class Backend implements AutoCloseable {
@@ -59,7 +60,8 @@ final class Backend implements AutoCloseable {
         exchange.sendResponseHeaders(healthStatus, -1);
         return;
       }
-      (exchange.getRequestHeaders().containsKey("mesh-mirror") ? mirrored : requests).incrementAndGet();
+      (exchange.getRequestHeaders().containsKey("mesh-mirror") ? mirrored : requests)
+          .incrementAndGet();
       if (path.equals("/drop")) {
         return;
       }
@@ -67,7 +69,9 @@ final class Backend implements AutoCloseable {
         awaitClose();
       }
       exchange.getResponseHeaders().set("x-name", name);
-      exchange.getResponseHeaders().set("x-trace", String.valueOf(exchange.getRequestHeaders().getFirst("traceparent")));
+      exchange
+          .getResponseHeaders()
+          .set("x-trace", String.valueOf(exchange.getRequestHeaders().getFirst("traceparent")));
       String text = exchange.getRequestMethod() + " " + path + " " + body;
       byte[] bytes = path.equals("/large") ? new byte[2048] : text.getBytes(UTF_8);
       exchange.sendResponseHeaders(path.startsWith("/missing") ? 404 : status, bytes.length);

@@ -1,37 +1,37 @@
 package io.actormesh.testkit;
 
-import org.junit.jupiter.api.AfterAll;
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.Baggage;
-import org.junit.jupiter.api.BeforeAll;
-import java.io.ByteArrayInputStream;
-import io.actormesh.runtime.call.CallContext;
-import java.util.concurrent.CompletableFuture;
-import io.actormesh.runtime.failure.DeadlineExceeded;
-import java.time.Duration;
-import io.actormesh.runtime.failure.EndpointLost;
-import io.actormesh.runtime.external.ExternalReply;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.LimitReached;
-import io.actormesh.testkit.MeshCluster;
-import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.NoRoute;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.failure.Phase;
-import io.actormesh.runtime.call.Priority;
-import java.util.Random;
-import io.actormesh.runtime.failure.Started;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.TimeUnit;
-import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.test.UnusedPorts;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.external.ExternalReply;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.failure.EndpointLost;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.NoRoute;
+import io.actormesh.runtime.failure.Phase;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.test.UnusedPorts;
+import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Tests the responses, failures and retries of {@link ExternalClient}. */
 class ExternalClientTest {
@@ -72,7 +72,11 @@ class ExternalClientTest {
             .replace("RESTARTING", Integer.toString(RESTARTING_PORT))
             .replace("LISTED", ONE.address().replace("127.0.0.1:", ""));
     mesh =
-        MeshCluster.builder().nodes(1).config(config).each((node, index) -> node.host(Greeter.CONTRACT, Greeter::create)).start();
+        MeshCluster.builder()
+            .nodes(1)
+            .config(config)
+            .each((node, index) -> node.host(Greeter.CONTRACT, Greeter::create))
+            .start();
   }
 
   @AfterAll
@@ -86,7 +90,8 @@ class ExternalClientTest {
   void returnsErrorStatusAsReplyAndPropagatesTrace() {
     TraceContext trace = TraceContext.root(new Random(1));
 
-    ExternalReply reply = join(during(Duration.ofSeconds(30), 1, trace, () -> post("billing", "/missing?a=b")));
+    ExternalReply reply =
+        join(during(Duration.ofSeconds(30), 1, trace, () -> post("billing", "/missing?a=b")));
 
     assertThat(reply.status()).isEqualTo(404);
     assertThat(reply.header("X-Trace").orElse("")).contains(trace.traceId());
@@ -96,9 +101,11 @@ class ExternalClientTest {
   @Test
   void streamsBodyOfUnknownLength() {
     String body = "x".repeat(1 << 20);
-    var publisher = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body.getBytes(UTF_8)));
+    var publisher =
+        BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body.getBytes(UTF_8)));
 
-    ExternalReply reply = join(mesh.external("billing").send("/", request -> request.PUT(publisher)));
+    ExternalReply reply =
+        join(mesh.external("billing").send("/", request -> request.PUT(publisher)));
 
     assertThat(reply.text()).isEqualTo("PUT / " + body);
   }
@@ -140,17 +147,26 @@ class ExternalClientTest {
     assertThat(ONE.requests.get() + TWO.requests.get()).isEqualTo(before + 1);
 
     assertThat(failure(get("pair", "/drop")).attempts()).hasSize(2);
-    assertThat(failure(during(Duration.ofSeconds(30), 2, null, () -> get("pair", "/drop"))).attempts()).hasSize(1);
+    assertThat(
+            failure(during(Duration.ofSeconds(30), 2, null, () -> get("pair", "/drop"))).attempts())
+        .hasSize(1);
   }
 
   @Test
   void earlierDeadlineApplies() {
     MeshFailure configured = failure(get("hurried", "/slow"));
-    assertThat(configured).isInstanceOf(DeadlineExceeded.class).hasMessageContaining("hurried//slow");
+    assertThat(configured)
+        .isInstanceOf(DeadlineExceeded.class)
+        .hasMessageContaining("hurried//slow");
 
     var inherited =
-        during(Duration.ofMillis(100), 1, null,
-            () -> mesh.external("hurried").send("/slow", HttpRequest.Builder::GET, Duration.ofMinutes(1)));
+        during(
+            Duration.ofMillis(100),
+            1,
+            null,
+            () ->
+                mesh.external("hurried")
+                    .send("/slow", HttpRequest.Builder::GET, Duration.ofMinutes(1)));
     assertThat(failure(inherited)).isInstanceOf(DeadlineExceeded.class);
 
     var expired = during(Duration.ofMillis(-1), 1, null, () -> get("hurried", "/"));
@@ -159,7 +175,8 @@ class ExternalClientTest {
 
   @Test
   void timeoutOfRequestLimitsEachAttempt() {
-    var reply = mesh.external("billing").send("/slow", request -> request.timeout(Duration.ofMillis(100)));
+    var reply =
+        mesh.external("billing").send("/slow", request -> request.timeout(Duration.ofMillis(100)));
 
     assertThat(failure(reply)).isInstanceOf(EndpointLost.class);
   }
@@ -168,7 +185,8 @@ class ExternalClientTest {
   void callsInFlightAndRepliesAreBounded() {
     CompletableFuture<ExternalReply> first = get("bounded", "/slow");
 
-    assertThat(failure(get("bounded", "/")).detail().limit()).contains(new LimitReached("external.max-in-flight", 1, false));
+    assertThat(failure(get("bounded", "/")).detail().limit())
+        .contains(new LimitReached("external.max-in-flight", 1, false));
     first.cancel(true);
 
     assertThat(failure(get("bounded", "/large")).code()).isEqualTo(FailureCode.REPLY_TOO_LARGE);
@@ -178,19 +196,24 @@ class ExternalClientTest {
   @Test
   void usesPekkoDiscoveryMethod() {
     assertThat(join(get("listed", "/")).status()).isEqualTo(200);
-    assertThat(failure(get("empty", "/"))).isInstanceOf(NoRoute.class).hasMessageContainingAll("(config)", "no addresses");
+    assertThat(failure(get("empty", "/")))
+        .isInstanceOf(NoRoute.class)
+        .hasMessageContainingAll("(config)", "no addresses");
   }
 
   @Test
   void rejectsInvalidPath() {
-    assertThatThrownBy(() -> get("billing", "invoices")).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> get("billing", "invoices"))
+        .isInstanceOf(IllegalArgumentException.class);
     assertThat(failure(get("billing", "/a b")).code()).isEqualTo(FailureCode.NOT_SERIALIZABLE);
   }
 
   @Test
   void meshServiceAndExternalServiceMayShareName() {
     assertThat(join(get("greeter", "/")).header("x-name")).contains("one");
-    assertThat(mesh.client(Greeter.CONTRACT).<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Ann", replyTo)))
+    assertThat(
+            mesh.client(Greeter.CONTRACT)
+                .<Greeter.Greeting>ask(replyTo -> new Greeter.Greet("Ann", replyTo)))
         .succeedsWithin(Duration.ofSeconds(30));
   }
 
@@ -199,15 +222,26 @@ class ExternalClientTest {
   }
 
   private static CompletableFuture<ExternalReply> post(String service, String path) {
-    return mesh.external(service).send(path, request -> request.POST(BodyPublishers.ofString("pay")));
+    return mesh.external(service)
+        .send(path, request -> request.POST(BodyPublishers.ofString("pay")));
   }
 
   /** Runs code as if it were handling a call with the given remaining time and attempt number. */
-  private static <T> T during(Duration remaining, int attempt, @Nullable TraceContext trace, Supplier<T> code) {
+  private static <T> T during(
+      Duration remaining, int attempt, @Nullable TraceContext trace, Supplier<T> code) {
     long deadline = Ticker.system().nowNanos() + remaining.toNanos();
     CallContext previous =
         AmbientContext.enter(
-            new CallContext("shop", "order", "test", Priority.NORMAL, deadline, attempt, trace, null, Baggage.EMPTY));
+            new CallContext(
+                "shop",
+                "order",
+                "test",
+                Priority.NORMAL,
+                deadline,
+                attempt,
+                trace,
+                null,
+                Baggage.EMPTY));
     try {
       return code.get();
     } finally {
@@ -220,6 +254,7 @@ class ExternalClientTest {
   }
 
   static MeshFailure failure(CompletableFuture<ExternalReply> future) {
-    return (MeshFailure) future.handle((done, failure) -> failure).orTimeout(30, TimeUnit.SECONDS).join();
+    return (MeshFailure)
+        future.handle((done, failure) -> failure).orTimeout(30, TimeUnit.SECONDS).join();
   }
 }

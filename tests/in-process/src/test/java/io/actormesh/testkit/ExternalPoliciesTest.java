@@ -1,31 +1,30 @@
 package io.actormesh.testkit;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.actormesh.runtime.external.ExternalReply;
-import io.actormesh.runtime.failure.FailureCode;
-import java.io.IOException;
-import java.util.List;
-import io.actormesh.testkit.MeshCluster;
-import io.actormesh.runtime.controller.PolicyChange;
-import io.actormesh.runtime.controller.PolicyOutcome;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-import java.net.URI;
-import io.actormesh.test.UnusedPorts;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.actormesh.testkit.ExternalClientTest.failure;
 import static io.actormesh.testkit.ExternalClientTest.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.controller.PolicyChange;
+import io.actormesh.runtime.controller.PolicyOutcome;
+import io.actormesh.runtime.external.ExternalReply;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.test.UnusedPorts;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Tests that policies, health checks and diagnostics apply to external services. */
 class ExternalPoliciesTest {
@@ -38,8 +37,19 @@ class ExternalPoliciesTest {
   @BeforeAll
   static void start() {
     StringBuilder config = new StringBuilder();
-    for (String name : List.of("split", "ejected", "retried", "guarded", "mirrored", "checked", "shown", "throttled")) {
-      config.append("actormesh.external.%s.endpoints = [%s, %s]%n".formatted(name, V1.endpoint(), V2.endpoint()));
+    for (String name :
+        List.of(
+            "split",
+            "ejected",
+            "retried",
+            "guarded",
+            "mirrored",
+            "checked",
+            "shown",
+            "throttled")) {
+      config.append(
+          "actormesh.external.%s.endpoints = [%s, %s]%n"
+              .formatted(name, V1.endpoint(), V2.endpoint()));
     }
     config.append(
         """
@@ -55,7 +65,8 @@ class ExternalPoliciesTest {
           ejected.balance.algorithm = round-robin
           retried { retry.failures = on, ejection.enabled = off }
         }
-        """.formatted(V1.endpoint(), UnusedPorts.next()));
+        """
+            .formatted(V1.endpoint(), UnusedPorts.next()));
     mesh = MeshCluster.builder().nodes(1).config(config.toString()).start();
   }
 
@@ -74,12 +85,25 @@ class ExternalPoliciesTest {
 
   @Test
   void livePolicySplitsTrafficByVersionAndHeader() {
-    String rules = "routes = [{ when { \"header:x-canary\" = \"*\" }, to = \"version:v2\" }, { to = \"version:v1\" }]";
-    assertThat(mesh.node(0).controller().preview("split", rules).toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join().warnings()).isEmpty();
+    String rules =
+        "routes = [{ when { \"header:x-canary\" = \"*\" }, to = \"version:v2\" }, { to ="
+            + " \"version:v1\" }]";
+    assertThat(
+            mesh.node(0)
+                .controller()
+                .preview("split", rules)
+                .toCompletableFuture()
+                .orTimeout(30, TimeUnit.SECONDS)
+                .join()
+                .warnings())
+        .isEmpty();
     change("split", rules);
 
     assertThat(servers("split")).containsExactly("v1");
-    assertThat(join(mesh.external("split").send("/", request -> request.header("X-Canary", "me"))).header("x-name")).contains("v2");
+    assertThat(
+            join(mesh.external("split").send("/", request -> request.header("X-Canary", "me")))
+                .header("x-name"))
+        .contains("v2");
 
     change("split", "routes = [{ split { \"version:v1\" = 50, \"version:v2\" = 50 } }]");
     assertThat(servers("split")).containsExactly("v1", "v2");
@@ -91,7 +115,8 @@ class ExternalPoliciesTest {
 
     await().atMost(TIMEOUT).until(() -> servers("ejected").equals(Set.of("v1")));
 
-    assertThat(admin("/metrics")).containsPattern("mesh_.*MESH-SERVICE-FAILED.*ejected|mesh_.*ejected.*MESH-SERVICE-FAILED");
+    assertThat(admin("/metrics"))
+        .containsPattern("mesh_.*MESH-SERVICE-FAILED.*ejected|mesh_.*ejected.*MESH-SERVICE-FAILED");
   }
 
   @Test
@@ -103,21 +128,29 @@ class ExternalPoliciesTest {
     assertThat(join(get("retried")).status()).isEqualTo(500);
     assertThat(V1.requests.get() + V2.requests.get()).isEqualTo(before + 2);
 
-    assertThat(join(mesh.external("retried").send("/", request -> request.POST(HttpRequest.BodyPublishers.noBody()))).status()).isEqualTo(500);
+    assertThat(
+            join(mesh.external("retried")
+                    .send("/", request -> request.POST(HttpRequest.BodyPublishers.noBody())))
+                .status())
+        .isEqualTo(500);
     assertThat(V1.requests.get() + V2.requests.get()).isEqualTo(before + 3);
   }
 
   @Test
   void callingNodeAppliesAccessRulesLimitsAndFaults() {
     change("guarded", "access.rules = [{ deny = [anyone], operations = [DELETE] }]");
-    assertThat(failure(mesh.external("guarded").send("/", HttpRequest.Builder::DELETE)).code()).isEqualTo(FailureCode.FORBIDDEN);
+    assertThat(failure(mesh.external("guarded").send("/", HttpRequest.Builder::DELETE)).code())
+        .isEqualTo(FailureCode.FORBIDDEN);
     assertThat(join(get("guarded")).status()).isEqualTo(200);
 
     change("guarded", "faults = [{ refuse = on }]");
     assertThat(failure(get("guarded")).code()).isEqualTo(FailureCode.INJECTED);
 
     change("guarded", "faults = [], throttle.rate = 1");
-    await().atMost(TIMEOUT).ignoreExceptions().until(() -> failure(get("guarded")).code() == FailureCode.RATE_LIMIT);
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(() -> failure(get("guarded")).code() == FailureCode.RATE_LIMIT);
   }
 
   @Test
@@ -125,31 +158,50 @@ class ExternalPoliciesTest {
     V1.status = 429;
     V2.status = 429;
 
-    await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).ignoreExceptions()
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(1))
+        .ignoreExceptions()
         .until(() -> failure(get("throttled")).getMessage().contains("(external.overload)"));
   }
 
   @Test
   void mirrorsIdempotentRequests() {
-    change("mirrored", "routes = [{ to = \"version:v1\" }], mirror = [{ share = 1, to = \"version:v2\" }]");
+    change(
+        "mirrored",
+        "routes = [{ to = \"version:v1\" }], mirror = [{ share = 1, to = \"version:v2\" }]");
     V2.status = 202;
 
     assertThat(join(get("mirrored")).header("x-name")).contains("v1");
 
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(admin("/mesh/v1/services/mirrored/mirrored")).contains("status"));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(admin("/mesh/v1/services/mirrored/mirrored")).contains("status"));
     assertThat(V2.mirrored).hasValue(1);
   }
 
   @Test
   void healthChecksExcludeAndRestoreEndpoints() {
     V2.healthStatus = 503;
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(admin("/mesh/v1/services/checked")).contains("unhealthy: GET /health returned status 503"));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(admin("/mesh/v1/services/checked"))
+                    .contains("unhealthy: GET /health returned status 503"));
     assertThat(servers("checked")).containsExactly("v1");
 
     V2.healthStatus = 200;
     await().atMost(TIMEOUT).until(() -> servers("checked").contains("v2"));
 
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(admin("/mesh/v1/services/connected")).containsOnlyOnce("unhealthy: ").contains("READY"));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(admin("/mesh/v1/services/connected"))
+                    .containsOnlyOnce("unhealthy: ")
+                    .contains("READY"));
   }
 
   @Test
@@ -157,11 +209,16 @@ class ExternalPoliciesTest {
     assertThat(servers("shown")).isNotEmpty();
 
     assertThat(admin("/mesh/v1/services")).contains("\"shown\"");
-    assertThat(admin("/mesh/v1/services/shown/explain?operation=GET")).contains(V1.address(), "Because it is idempotent", "5000 ms");
+    assertThat(admin("/mesh/v1/services/shown/explain?operation=GET"))
+        .contains(V1.address(), "Because it is idempotent", "5000 ms");
     assertThat(admin("/mesh/v1/policies/shown")).contains("actormesh.external.shown");
     assertThat(admin("/metrics")).contains("limit=\"external.max-in-flight\",service=\"shown\"");
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(admin("/mesh/v1/graph")).contains("instance:shown@127.0.0.1:"));
-    assertThat(admin("/mesh/v1/check")).contains("service undiscovered", "Failed to set up the external service misconfigured");
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(admin("/mesh/v1/graph")).contains("instance:shown@127.0.0.1:"));
+    assertThat(admin("/mesh/v1/check"))
+        .contains("service undiscovered", "Failed to set up the external service misconfigured");
   }
 
   private static CompletableFuture<ExternalReply> get(String service) {
@@ -177,13 +234,24 @@ class ExternalPoliciesTest {
   }
 
   private static void change(String service, String settings) {
-    PolicyChange change = new PolicyChange(service, settings, false, PolicyChange.ANY, "test", TIMEOUT);
-    PolicyOutcome outcome = mesh.node(0).controller().change(change).toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    PolicyChange change =
+        new PolicyChange(service, settings, false, PolicyChange.ANY, "test", TIMEOUT);
+    PolicyOutcome outcome =
+        mesh.node(0)
+            .controller()
+            .change(change)
+            .toCompletableFuture()
+            .orTimeout(30, TimeUnit.SECONDS)
+            .join();
     assertThat(outcome.status()).as(outcome.toString()).isEqualTo(PolicyOutcome.Status.ACCEPTED);
   }
 
   private static String admin(String path) throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:" + mesh.node(0).adminPort() + path);
-    return HttpClient.newHttpClient().send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString()).body();
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .body();
   }
 }

@@ -1,6 +1,5 @@
 package io.actormesh.it;
 
-import java.util.function.Consumer;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -203,7 +203,8 @@ final class ConsulAgent implements AutoCloseable {
   }
 
   /** Registers an instance with additional fields, such as tags or a check. */
-  void register(String service, int port, Consumer<ObjectNode> fields) throws IOException, InterruptedException {
+  void register(String service, int port, Consumer<ObjectNode> fields)
+      throws IOException, InterruptedException {
     ObjectNode body = JSON.createObjectNode();
     fields.accept(body);
     body.put("ID", service + port).put("Name", service);

@@ -1,22 +1,22 @@
 package io.actormesh.it;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URI;
-import io.actormesh.test.UnusedPorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.ExternalReply;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,12 +53,16 @@ class ConsulExternalTest {
     HttpServer two = server("two");
     try (ConsulAgent agent = ConsulAgent.start(folder)) {
       agent.register("billing", one.getAddress().getPort());
-      agent.register("billing", two.getAddress().getPort(), body -> {
-        body.putArray("Tags").add("canary").add("tier=gold");
-        body.putObject("Meta").put("version", "v2");
-      });
+      agent.register(
+          "billing",
+          two.getAddress().getPort(),
+          body -> {
+            body.putArray("Tags").add("canary").add("tier=gold");
+            body.putObject("Meta").put("version", "v2");
+          });
       // A TTL check is critical until it is first updated.
-      agent.register("billing", UnusedPorts.next(), body -> body.putObject("Check").put("TTL", "1h"));
+      agent.register(
+          "billing", UnusedPorts.next(), body -> body.putObject("Check").put("TTL", "1h"));
       awaitCondition(() -> agent.passingInstances("billing").size() == 2);
       // The DNS lookup for this service returns only an IP address, so the port must be configured.
       String site =
@@ -86,7 +90,11 @@ class ConsulExternalTest {
         agent.deregister("billing", one.getAddress().getPort());
         awaitCondition(() -> respondingServers(billing).equals(Set.of("two")));
         agent.kill();
-        awaitCondition(() -> admin(node, "/mesh/v1/check").toString().contains("billing failed, so the last known instances are used"));
+        awaitCondition(
+            () ->
+                admin(node, "/mesh/v1/check")
+                    .toString()
+                    .contains("billing failed, so the last known instances are used"));
         assertThat(respondingServers(billing)).containsExactly("two");
       } finally {
         node.kill().toCompletableFuture().orTimeout(30, SECONDS).join();

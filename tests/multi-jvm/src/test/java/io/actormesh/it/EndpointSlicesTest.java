@@ -1,22 +1,23 @@
 package io.actormesh.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
+import io.actormesh.membership.kubernetes.EndpointSlices;
+import io.actormesh.membership.kubernetes.SliceEndpoint;
 import java.nio.file.Files;
-import java.util.concurrent.ForkJoinPool;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.actormesh.membership.kubernetes.EndpointSlices;
-import io.actormesh.membership.kubernetes.SliceEndpoint;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the discovery of external services against a real API server, with the shipped RBAC. */
 @Tag("extended")
@@ -48,9 +49,20 @@ class EndpointSlicesTest {
   void listsEndpointsWithConditionsZonePodLabelsAndNamedPort() throws Exception {
     try (ApiServer server = ApiServer.start(folder)) {
       server.kubectl("create", "namespace", "shop");
-      server.kubectl("-n", "shop", "apply", "-f", Path.of("../../deploy/kubernetes/access.yaml").toAbsolutePath().toString());
-      server.kubectl("-n", "shop", "apply", "-f", Files.writeString(folder.resolve("billing.yaml"), RESOURCES).toString());
-      Files.writeString(folder.resolve("token"), server.kubectl("-n", "shop", "create", "token", "greeter"));
+      server.kubectl(
+          "-n",
+          "shop",
+          "apply",
+          "-f",
+          Path.of("../../deploy/kubernetes/access.yaml").toAbsolutePath().toString());
+      server.kubectl(
+          "-n",
+          "shop",
+          "apply",
+          "-f",
+          Files.writeString(folder.resolve("billing.yaml"), RESOURCES).toString());
+      Files.writeString(
+          folder.resolve("token"), server.kubectl("-n", "shop", "create", "token", "greeter"));
       Files.writeString(folder.resolve("namespace"), "shop");
 
       List<SliceEndpoint> endpoints = lookUp(server, "billing", Optional.of("grpc"));
@@ -58,11 +70,15 @@ class EndpointSlicesTest {
       assertThat(endpoints).extracting(SliceEndpoint::port).containsExactly(9090, 9090, 9090);
       assertThat(endpoints).extracting(SliceEndpoint::ready).containsExactly(true, false, false);
       assertThat(endpoints).extracting(SliceEndpoint::serving).containsExactly(true, false, true);
-      assertThat(endpoints).extracting(SliceEndpoint::terminating).containsExactly(false, false, true);
+      assertThat(endpoints)
+          .extracting(SliceEndpoint::terminating)
+          .containsExactly(false, false, true);
       assertThat(endpoints.get(0).zone()).isEqualTo("east");
       assertThat(endpoints.get(0).labels()).containsEntry("version", "v2");
-      assertThatThrownBy(() -> lookUp(server, "billing", Optional.empty())).hasMessageContainingAll("several ports", "[grpc, http]");
-      assertThatThrownBy(() -> lookUp(server, "billing.default", Optional.empty())).hasMessageContainingAll("403", "endpointslices in namespace default");
+      assertThatThrownBy(() -> lookUp(server, "billing", Optional.empty()))
+          .hasMessageContainingAll("several ports", "[grpc, http]");
+      assertThatThrownBy(() -> lookUp(server, "billing.default", Optional.empty()))
+          .hasMessageContainingAll("403", "endpointslices in namespace default");
     }
   }
 
@@ -75,7 +91,11 @@ class EndpointSlicesTest {
                     "pod-namespace-path", folder.resolve("namespace").toString()))
             .withFallback(ConfigFactory.load().getConfig("pekko.discovery.kubernetes-api"));
     Map<String, String> environment =
-        Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", Integer.toString(server.port()));
+        Map.of(
+            "KUBERNETES_SERVICE_HOST",
+            "127.0.0.1",
+            "KUBERNETES_SERVICE_PORT",
+            Integer.toString(server.port()));
     return new EndpointSlices(api, environment, name, port, ForkJoinPool.commonPool())
         .lookUp(Duration.ofSeconds(20))
         .toCompletableFuture()

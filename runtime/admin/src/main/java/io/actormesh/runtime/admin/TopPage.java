@@ -42,6 +42,8 @@ record TopPage(StatsScope scope, List<Row> rows, List<String> missing) {
   /** Returns the node of an endpoint, the address of an external endpoint, or an empty string. */
   private static String node(String endpoint) {
     int slash = endpoint.lastIndexOf('/');
-    return slash < 0 && endpoint.contains(":") ? endpoint : endpoint.substring(0, Math.max(0, slash));
+    return slash < 0 && endpoint.contains(":")
+        ? endpoint
+        : endpoint.substring(0, Math.max(0, slash));
   }
 }

@@ -68,7 +68,8 @@ public final class OperationAccess {
 
   // Policies are compared by identity, so a newly published policy invalidates the cache.
   @SuppressWarnings("ReferenceEquality")
-  private CallerDecision decisionFor(AccessPolicy policy, @Nullable CallingNode remoteNode, String caller) {
+  private CallerDecision decisionFor(
+      AccessPolicy policy, @Nullable CallingNode remoteNode, String caller) {
     DecisionCache current = cache;
     if (current == null || current.policy() != policy) {
       current = new DecisionCache(policy, new ConcurrentHashMap<>());

@@ -1,24 +1,17 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
-import io.actormesh.runtime.tracing.Tracing;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.jspecify.annotations.Nullable;
 
 /** A factory for the calls to one service. */
 final class CallFactory<C> {

@@ -3,13 +3,13 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.policy.OperationPolicy;
+import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.tracing.Tracing;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.policy.OperationPolicy;
-import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.policy.ServicePolicy;
-import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.tracing.Tracing;
 
 /** Resolves the deadline, priority, caller and trace context of calls. */
 final class CallSettingsResolver {
@@ -20,7 +20,11 @@ final class CallSettingsResolver {
     this.environment = environment;
   }
 
-  CallSettings resolve(ServicePolicy service, OperationPolicy operationPolicy, CallDefaults source, CallOptions options) {
+  CallSettings resolve(
+      ServicePolicy service,
+      OperationPolicy operationPolicy,
+      CallDefaults source,
+      CallOptions options) {
     CallContext context = source.context() == null ? AmbientContext.current() : source.context();
     RequestScope request = RequestScope.of(context);
     // Without a priority from the HTTP client, the operation's priority applies.

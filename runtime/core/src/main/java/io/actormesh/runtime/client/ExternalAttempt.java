@@ -1,30 +1,32 @@
 package io.actormesh.runtime.client;
 
-import java.time.Duration;
-import io.netty.channel.EventLoop;
-import io.actormesh.runtime.link.http.Exchange;
+import io.actormesh.router.traffic.MirrorRule;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.failure.FailureCode;
-import io.netty.handler.codec.http.HttpHeaders;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.LinkLoops;
-import io.actormesh.router.traffic.MirrorRule;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
+import io.actormesh.runtime.link.http.Exchange;
 import io.actormesh.runtime.link.http.ResponseHandler;
 import io.actormesh.runtime.link.http.ResponseStream;
-import java.util.concurrent.ScheduledFuture;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.http.StreamedBody;
-import java.util.function.Supplier;
-import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.TimeUnit;
-import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The HTTP exchange of one attempt. Enforces the deadline and reports the result to the attempt. */
+/**
+ * The HTTP exchange of one attempt. Enforces the deadline and reports the result to the attempt.
+ */
 final class ExternalAttempt implements ResponseHandler {
 
   private static final long MAX_GRPC_TIMEOUT_MILLIS = 99_999_999;
@@ -160,7 +162,9 @@ final class ExternalAttempt implements ResponseHandler {
       stream.whenEnded(
           failure ->
               attempt.recordResult(
-                  failure == null ? ExternalFailures.ofTrailers(stream.trailers()) : streamFault(failure),
+                  failure == null
+                      ? ExternalFailures.ofTrailers(stream.trailers())
+                      : streamFault(failure),
                   0,
                   latencyNanos,
                   ticker.nowNanos()));

@@ -1,26 +1,26 @@
 package io.actormesh.runtime.client;
 
-import org.jetbrains.annotations.ApiStatus;
-import io.actormesh.runtime.client.layer.CallPath;
+import io.actormesh.router.resilience.RetryBudget;
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
+import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
+import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.CallerLimits;
-import io.actormesh.runtime.client.quota.CallerQuotas;
-import java.util.concurrent.ConcurrentHashMap;
-import io.actormesh.runtime.client.waiting.DiscoveryWait;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.link.OperationKey;
-import io.actormesh.runtime.policy.OperationPolicy;
-import io.actormesh.runtime.call.Priority;
-import io.actormesh.throttle.RemoteAdmissionLevel;
-import io.actormesh.router.resilience.RetryBudget;
-import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
 import io.actormesh.runtime.client.limit.ServiceBulkhead;
-import io.actormesh.runtime.policy.ServicePolicy;
-import java.util.function.Supplier;
-import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.actormesh.runtime.client.quota.CallerQuotas;
+import io.actormesh.runtime.client.waiting.DiscoveryWait;
 import io.actormesh.runtime.client.waiting.WaitingCalls;
+import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.actormesh.runtime.policy.OperationPolicy;
+import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.throttle.RemoteAdmissionLevel;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to one external service through the node's {@link CallPath}. Thread-safe.
@@ -97,8 +97,10 @@ public final class ExternalCalls {
       ExternalRequest request, CallOptions options, @Nullable String owner) {
     destination.discovery().markUsed();
     ServicePolicy service = policy();
-    OperationPolicy policy = operationPolicy(service, request.operation(), request.http().idempotent());
-    CallDefaults defaults = owner == null ? CallDefaults.DEFAULT : CallDefaults.DEFAULT.withOwner(owner);
+    OperationPolicy policy =
+        operationPolicy(service, request.operation(), request.http().idempotent());
+    CallDefaults defaults =
+        owner == null ? CallDefaults.DEFAULT : CallDefaults.DEFAULT.withOwner(owner);
     MeshFuture<UpstreamResponse> future = new MeshFuture<>(completions.executor());
     Call<ExternalExchange> call =
         new Call<>(
@@ -121,10 +123,12 @@ public final class ExternalCalls {
    *
    * @param idempotent whether the request itself is idempotent, regardless of the service's policy
    */
-  public static OperationPolicy operationPolicy(ServicePolicy service, String operation, boolean idempotent) {
+  public static OperationPolicy operationPolicy(
+      ServicePolicy service, String operation, boolean idempotent) {
     OperationPolicy policy = service.operation(operation);
     return idempotent && !policy.idempotent()
-        ? new OperationPolicy(policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry())
+        ? new OperationPolicy(
+            policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry())
         : policy;
   }
 
@@ -138,7 +142,9 @@ public final class ExternalCalls {
       call.report(report);
     }
     UpstreamResponse response =
-        outcome.reply() == null ? call.message.takeErrorResponse() : (UpstreamResponse) outcome.reply();
+        outcome.reply() == null
+            ? call.message.takeErrorResponse()
+            : (UpstreamResponse) outcome.reply();
     if (options.inline()) {
       complete(future, response, outcome);
     } else {
@@ -185,7 +191,9 @@ public final class ExternalCalls {
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */
   public long retriesLeft() {
-    return bulkhead.retries().available(policy().retryBudget(), environment.node().ticker().nowNanos());
+    return bulkhead
+        .retries()
+        .available(policy().retryBudget(), environment.node().ticker().nowNanos());
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.access.AccessGate;
-import org.jetbrains.annotations.ApiStatus;
-import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.router.cluster.ServiceRoute;
+import io.actormesh.runtime.access.AccessGate;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The node-wide state of an external service on which its calls depend.

@@ -1,14 +1,13 @@
 package io.actormesh.runtime.client;
 
-import org.reactivestreams.Subscriber;
-import org.jetbrains.annotations.ApiStatus;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.util.ByteString;
-import java.util.concurrent.Flow;
-import io.netty.handler.codec.http.HttpHeaders;
-import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.link.http.StreamedBody;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.util.ByteString;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
 
 /**
  * The message of a call to an external service: the request, and the state that its attempts share.

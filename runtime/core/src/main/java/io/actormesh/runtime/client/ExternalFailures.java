@@ -1,18 +1,18 @@
 package io.actormesh.runtime.client;
 
-import javax.net.ssl.SSLException;
-import io.netty.util.AsciiString;
-import java.time.Duration;
 import io.actormesh.router.resilience.Failover.Evidence;
 import io.actormesh.runtime.failure.FailureCode;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.actormesh.runtime.failure.LimitReached;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
+import java.time.Duration;
+import java.util.Map;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies the results of exchanges with external services. */
 final class ExternalFailures {
@@ -23,11 +23,16 @@ final class ExternalFailures {
   /** The gRPC statuses that indicate a fault of the server instead of a rejected request. */
   private static final Map<String, String> GRPC_FAULTS =
       Map.of(
-          "2", "UNKNOWN",
-          "4", "DEADLINE_EXCEEDED",
-          "13", "INTERNAL",
-          UNAVAILABLE, "UNAVAILABLE",
-          "15", "DATA_LOSS");
+          "2",
+          "UNKNOWN",
+          "4",
+          "DEADLINE_EXCEEDED",
+          "13",
+          "INTERNAL",
+          UNAVAILABLE,
+          "UNAVAILABLE",
+          "15",
+          "DATA_LOSS");
 
   private ExternalFailures() {}
 
@@ -50,7 +55,8 @@ final class ExternalFailures {
     // A negative pushback is the server's request not to retry.
     String pushback = trailers.get("grpc-retry-pushback-ms", "");
     Evidence evidence = UNAVAILABLE.equals(status) ? Evidence.MAY_HAVE_RUN : Evidence.FAILED;
-    Duration delay = pushback.matches("\\d{1,9}") ? Duration.ofMillis(Long.parseLong(pushback)) : null;
+    Duration delay =
+        pushback.matches("\\d{1,9}") ? Duration.ofMillis(Long.parseLong(pushback)) : null;
     return new AttemptFailure(
         FailureCode.SERVICE_FAILED,
         Started.MAYBE,
@@ -77,8 +83,7 @@ final class ExternalFailures {
     return switch (failure.kind()) {
       case CANCELLED -> failure(FailureCode.CANCELLED, started, Evidence.FINAL, cause);
       case REQUEST_BODY -> failure(FailureCode.ARGUMENT_FAILED, started, Evidence.FINAL, cause);
-      case INVALID_REQUEST ->
-          failure(FailureCode.NOT_SERIALIZABLE, started, Evidence.FINAL, cause);
+      case INVALID_REQUEST -> failure(FailureCode.NOT_SERIALIZABLE, started, Evidence.FINAL, cause);
       case POOL_EXHAUSTED -> failure(FailureCode.NO_CREDIT, false, Evidence.UNSENT, cause);
       case TOO_LARGE ->
           new AttemptFailure(

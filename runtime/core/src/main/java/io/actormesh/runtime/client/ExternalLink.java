@@ -1,17 +1,18 @@
 package io.actormesh.runtime.client;
 
-import org.jetbrains.annotations.ApiStatus;
-import java.util.concurrent.Executor;
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.OutboundCall;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamRequest;
-import static java.util.Objects.requireNonNull;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The link to one address of an external service. It sends gRPC calls over HTTP/2, and other

@@ -1,11 +1,11 @@
 package io.actormesh.runtime.client;
 
-import org.jetbrains.annotations.ApiStatus;
-import java.time.Duration;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import io.actormesh.runtime.link.http.UpstreamRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP or gRPC request to an external service.
@@ -39,6 +39,8 @@ public record ExternalRequest(
   /** Returns whether the request is a gRPC call, which requires HTTP/2. */
   public boolean isGrpc() {
     String type = http.headers().get(HttpHeaderNames.CONTENT_TYPE);
-    return type != null && type.startsWith("application/grpc") && !type.startsWith("application/grpc-web");
+    return type != null
+        && type.startsWith("application/grpc")
+        && !type.startsWith("application/grpc-web");
   }
 }

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client;
 
-import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.access.OperationAccess;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The part of an {@link OperationTarget} that only an external service has.

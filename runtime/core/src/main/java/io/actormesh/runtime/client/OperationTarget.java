@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client;
 
-import org.jspecify.annotations.Nullable;
 import static java.util.Objects.requireNonNull;
+
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.client.diagnostics.CallStats;
@@ -14,6 +14,7 @@ import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.throttle.RemoteAdmissionLevel;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that all calls from this node to one operation share.
@@ -49,8 +50,23 @@ public record OperationTarget<C>(
     @Nullable ExternalTarget external) {
 
   /** Creates the target for an operation of a contract. */
-  public OperationTarget(Operation<C> operation, MessageFields fields, Predicate<String> groups, OperationKey key, OperationCodec<C> codec, ServiceRoute route, CallerLimits limits, RemoteAdmissionLevel overload, RetryBudget retries, WaitingCalls waiting, CallStats stats, RouteDecisionSampler decisions, ClientStreams streams) {
-    this(operation, fields, groups, key, codec, route, limits, overload, retries, waiting, stats, decisions, streams, null);
+  public OperationTarget(
+      Operation<C> operation,
+      MessageFields fields,
+      Predicate<String> groups,
+      OperationKey key,
+      OperationCodec<C> codec,
+      ServiceRoute route,
+      CallerLimits limits,
+      RemoteAdmissionLevel overload,
+      RetryBudget retries,
+      WaitingCalls waiting,
+      CallStats stats,
+      RouteDecisionSampler decisions,
+      ClientStreams streams) {
+    this(
+        operation, fields, groups, key, codec, route, limits, overload, retries, waiting, stats,
+        decisions, streams, null);
   }
 
   /** Returns the contract's operation. Must not be called for an external service. */

@@ -1,11 +1,11 @@
 package io.actormesh.runtime.config;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Validates {@code actormesh.external}, which has one user-named section per external service. */
 final class ExternalKeys {
@@ -61,7 +61,8 @@ final class ExternalKeys {
     for (StrictConfig endpoint : endpoints) {
       String address = endpoint.string("address", TextRule.SEED);
       if (endpoint.isValid("address") && !addresses.add(address)) {
-        endpoint.reject("address", address + " is listed twice", "Use weight to send it more calls");
+        endpoint.reject(
+            "address", address + " is listed twice", "Use weight to send it more calls");
       }
       checkInteger(endpoint, false, "weight", 0, 1000);
       for (String key : List.of("zone", "version")) {

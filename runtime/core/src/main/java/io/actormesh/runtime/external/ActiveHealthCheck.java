@@ -1,13 +1,13 @@
 package io.actormesh.runtime.external;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletableFuture;
+import io.actormesh.runtime.policy.ServicePolicy;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.policy.ServicePolicy;
-import java.util.function.Supplier;
 
 /**
  * The periodic health check of one endpoint. The first result takes effect immediately, and later
@@ -66,7 +66,10 @@ final class ActiveHealthCheck {
     Duration timeout = schedule.get().timeout();
     CompletableFuture<HealthProbe.Result> result = probe.run();
     timer.accept(
-        timeout, () -> result.complete(new HealthProbe.Result("no response within " + timeout.toMillis() + " ms")));
+        timeout,
+        () ->
+            result.complete(
+                new HealthProbe.Result("no response within " + timeout.toMillis() + " ms")));
     var unused = result.thenAccept(this::onResult);
   }
 
@@ -77,7 +80,8 @@ final class ActiveHealthCheck {
     ServicePolicy.Health settings = schedule.get();
     boolean changed = result.isHealthy() != (failure == null);
     contraryResults = changed ? contraryResults + 1 : 0;
-    int threshold = result.isHealthy() ? settings.healthyThreshold() : settings.unhealthyThreshold();
+    int threshold =
+        result.isHealthy() ? settings.healthyThreshold() : settings.unhealthyThreshold();
     if (pending || contraryResults >= threshold) {
       failure = result.failure();
       pending = false;

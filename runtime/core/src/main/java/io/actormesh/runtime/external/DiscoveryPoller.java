@@ -1,20 +1,20 @@
 package io.actormesh.runtime.external;
 
-import java.util.function.BiConsumer;
+import io.actormesh.membership.MembershipException;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.ExternalDestination;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.time.Duration;
-import io.actormesh.runtime.client.ExternalDestination;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.actormesh.membership.MembershipException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Looks up the instances of an external service periodically. After a failed lookup, the previous
@@ -121,8 +121,13 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
 
   private static String describe(Throwable thrown) {
     Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-    String text = cause instanceof MembershipException ? String.valueOf(cause.getMessage()) : cause.toString();
+        thrown instanceof CompletionException && thrown.getCause() != null
+            ? thrown.getCause()
+            : thrown;
+    String text =
+        cause instanceof MembershipException
+            ? String.valueOf(cause.getMessage())
+            : cause.toString();
     return text.endsWith(".") ? text : text + ".";
   }
 

@@ -1,22 +1,22 @@
 package io.actormesh.runtime.external;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
-import java.util.concurrent.CompletableFuture;
-import io.actormesh.runtime.failure.DeadlineExceeded;
-import java.time.Duration;
-import java.util.concurrent.Executor;
 import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.ExternalRequest;
+import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
-import java.net.http.HttpRequest;
 import io.actormesh.runtime.failure.MeshFailure;
-import org.jspecify.annotations.Nullable;
-import java.util.function.UnaryOperator;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client for a service outside the mesh. It finds the service through Consul, DNS or
@@ -56,7 +56,11 @@ public final class ExternalClient {
   private final ActorSystem<?> system;
 
   ExternalClient(
-      ExternalSettings settings, ExternalCalls calls, @Nullable String owner, Executor callbacks, ActorSystem<?> system) {
+      ExternalSettings settings,
+      ExternalCalls calls,
+      @Nullable String owner,
+      Executor callbacks,
+      ActorSystem<?> system) {
     this.system = system;
     this.settings = settings;
     this.calls = calls;
@@ -91,7 +95,8 @@ public final class ExternalClient {
     return start(
         path,
         request,
-        new CallOptions(deadline, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null));
+        new CallOptions(
+            deadline, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null));
   }
 
   /**
@@ -100,7 +105,8 @@ public final class ExternalClient {
    * @hidden
    */
   @ApiStatus.Internal
-  public CompletableFuture<UpstreamResponse> exchange(ExternalRequest request, CallOptions options) {
+  public CompletableFuture<UpstreamResponse> exchange(
+      ExternalRequest request, CallOptions options) {
     return calls.send(request, options, owner);
   }
 
@@ -147,7 +153,8 @@ public final class ExternalClient {
                 reply.completeExceptionally(withPath(failure, path));
               } else {
                 reply.complete(
-                    new ExternalReply(response.status(), response.headers(), response.body().toArray()));
+                    new ExternalReply(
+                        response.status(), response.headers(), response.body().toArray()));
               }
             });
     // The caller may cancel the future, or complete it with a timeout of its own.
@@ -162,7 +169,16 @@ public final class ExternalClient {
     }
     FailureDetail detail = original.detail();
     FailureDetail renamed =
-        new FailureDetail(detail.code(), detail.service(), path, detail.message(), detail.attempts(), detail.started(), detail.retryAfterOrNull(), detail.decisionOrNull(), detail.limitOrNull());
+        new FailureDetail(
+            detail.code(),
+            detail.service(),
+            path,
+            detail.message(),
+            detail.attempts(),
+            detail.started(),
+            detail.retryAfterOrNull(),
+            detail.decisionOrNull(),
+            detail.limitOrNull());
     return original instanceof DeadlineExceeded expired
         ? new DeadlineExceeded(renamed, expired.phase())
         : MeshFailure.of(renamed);

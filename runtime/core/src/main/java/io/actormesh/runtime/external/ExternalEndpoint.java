@@ -1,22 +1,22 @@
 package io.actormesh.runtime.external;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.time.Duration;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
+import io.actormesh.router.NodeHealth;
 import io.actormesh.runtime.client.ExternalLink;
 import io.actormesh.runtime.link.http.HttpProtocol;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.actormesh.router.NodeHealth;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.policy.ServicePolicy;
-import java.util.function.Supplier;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamSettings;
 import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.policy.ServicePolicy;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One address of an external service, with its connections and health.
@@ -57,20 +57,28 @@ final class ExternalEndpoint {
     this.environment = environment;
     this.changeListener = changeListener;
     this.httpSettings = upstreamSettings(instance, settings, HttpProtocol.NEGOTIATE, tls);
-    this.http = environment.transport().upstream(httpSettings, failure -> onConnectResult(failure, false));
+    this.http =
+        environment.transport().upstream(httpSettings, failure -> onConnectResult(failure, false));
     this.grpc =
-        environment.transport().upstream(
-            upstreamSettings(instance, settings, HttpProtocol.HTTP_2, tls), failure -> onConnectResult(failure, true));
+        environment
+            .transport()
+            .upstream(
+                upstreamSettings(instance, settings, HttpProtocol.HTTP_2, tls),
+                failure -> onConnectResult(failure, true));
     this.endpoint =
         new Endpoint(
             new EndpointId(instance.address().toString(), 0, 0),
             info(instance, EndpointState.READY, ""),
             new NodeHealth(),
-            new ExternalLink(http, grpc, environment.loops(), environment.ticker(), environment.callbacks()));
+            new ExternalLink(
+                http, grpc, environment.loops(), environment.ticker(), environment.callbacks()));
   }
 
   private static UpstreamSettings upstreamSettings(
-      ExternalInstance instance, ExternalSettings settings, HttpProtocol protocol, @Nullable UpstreamTls tls) {
+      ExternalInstance instance,
+      ExternalSettings settings,
+      HttpProtocol protocol,
+      @Nullable UpstreamTls tls) {
     return new UpstreamSettings(
         instance.address().host(),
         instance.address().port(),
@@ -85,15 +93,23 @@ final class ExternalEndpoint {
     HealthProbe probe = HealthProbe.of(settings.healthCheck(), http, grpc, this::newTcpUpstream);
     if (probe != null) {
       String name = httpSettings.address() + " of " + settings.service();
-      ActiveHealthCheck check = new ActiveHealthCheck(name, probe, schedule, environment.timer(), changeListener);
+      ActiveHealthCheck check =
+          new ActiveHealthCheck(name, probe, schedule, environment.timer(), changeListener);
       healthCheck = check;
       check.start();
     }
   }
 
   private Upstream newTcpUpstream() {
-    return environment.transport().upstream(
-        new UpstreamSettings(httpSettings.host(), httpSettings.port(), HttpProtocol.HTTP_1, null, settings.connectTimeout()));
+    return environment
+        .transport()
+        .upstream(
+            new UpstreamSettings(
+                httpSettings.host(),
+                httpSettings.port(),
+                HttpProtocol.HTTP_1,
+                null,
+                settings.connectTimeout()));
   }
 
   void setInstance(ExternalInstance discovered) {
@@ -126,9 +142,17 @@ final class ExternalEndpoint {
     return info(instance, EndpointState.READY, "");
   }
 
-  private static Endpoint.EndpointInfo info(ExternalInstance instance, EndpointState state, String reason) {
+  private static Endpoint.EndpointInfo info(
+      ExternalInstance instance, EndpointState state, String reason) {
     return new Endpoint.EndpointInfo(
-        instance.address().toString(), state, reason, false, instance.zone(), instance.version(), instance.labels(), instance.weight());
+        instance.address().toString(),
+        state,
+        reason,
+        false,
+        instance.zone(),
+        instance.version(),
+        instance.labels(),
+        instance.weight());
   }
 
   private void onConnectResult(@Nullable UpstreamFailure failure, boolean isGrpc) {
@@ -140,7 +164,11 @@ final class ExternalEndpoint {
     if (failure == null) {
       LOG.info("Reconnected to endpoint {} of {}", httpSettings.address(), settings.service());
     } else {
-      LOG.warn("Endpoint {} of {} is unreachable: {}", httpSettings.address(), settings.service(), failure.getMessage());
+      LOG.warn(
+          "Endpoint {} of {} is unreachable: {}",
+          httpSettings.address(),
+          settings.service(),
+          failure.getMessage());
       if (reconnecting.compareAndSet(false, true)) {
         environment.timer().accept(RECONNECT_INTERVAL, () -> reconnect(isGrpc));
       }
@@ -159,7 +187,8 @@ final class ExternalEndpoint {
             .whenComplete(
                 (connected, failure) -> {
                   if (failure == null) {
-                    // The pool may have had an open connection, in which case no result is reported.
+                    // The pool may have had an open connection, in which case no result is
+                    // reported.
                     onConnectResult(null, isGrpc);
                   }
                   environment.timer().accept(RECONNECT_INTERVAL, () -> reconnect(isGrpc));

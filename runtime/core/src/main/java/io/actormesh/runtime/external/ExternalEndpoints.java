@@ -1,16 +1,16 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.router.cluster.ExternalRoute;
+import io.actormesh.runtime.config.HostPort;
+import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.policy.PublishedPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
-import io.actormesh.router.cluster.ExternalRoute;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.policy.PublishedPolicy;
 import java.util.TreeMap;
-import io.actormesh.runtime.link.http.UpstreamTls;
-import io.actormesh.runtime.config.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints of one external service. Combines the discovered instances with their connection
@@ -48,7 +48,8 @@ final class ExternalEndpoints {
     // An address can be listed twice while it moves between EndpointSlices. The better state wins.
     Map<HostPort, ExternalInstance> distinct = new HashMap<>();
     for (ExternalInstance instance : instances) {
-      distinct.merge(instance.address(), instance, (a, b) -> a.state().compareTo(b.state()) <= 0 ? a : b);
+      distinct.merge(
+          instance.address(), instance, (a, b) -> a.state().compareTo(b.state()) <= 0 ? a : b);
     }
     List<ExternalEndpoint> removed = new ArrayList<>();
     for (HostPort address : List.copyOf(endpoints.keySet())) {
@@ -57,14 +58,16 @@ final class ExternalEndpoints {
       }
     }
     distinct.forEach(
-        (address, instance) -> endpoints.computeIfAbsent(address, key -> open(instance)).setInstance(instance));
+        (address, instance) ->
+            endpoints.computeIfAbsent(address, key -> open(instance)).setInstance(instance));
     publish();
     // Connections are closed after the route has changed, so that no new call picks them.
     removed.forEach(ExternalEndpoint::close);
   }
 
   private ExternalEndpoint open(ExternalInstance instance) {
-    ExternalEndpoint endpoint = new ExternalEndpoint(instance, settings, tls, environment, this::publish);
+    ExternalEndpoint endpoint =
+        new ExternalEndpoint(instance, settings, tls, environment, this::publish);
     endpoint.startHealthChecks(() -> policy.current().health());
     return endpoint;
   }

@@ -1,16 +1,16 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.access.AccessGate;
-import org.jetbrains.annotations.ApiStatus;
-import java.util.function.BiConsumer;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.Duration;
-import io.actormesh.router.cluster.EndpointDirectory;
 import java.util.concurrent.Executor;
-import io.actormesh.runtime.link.http.HttpTransport;
-import io.actormesh.runtime.link.LinkLoops;
-import io.actormesh.runtime.call.Ticker;
+import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The dependencies that all external services of a node share.

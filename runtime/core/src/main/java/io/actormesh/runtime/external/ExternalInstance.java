@@ -1,11 +1,11 @@
 package io.actormesh.runtime.external;
 
-import org.jetbrains.annotations.ApiStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
+import io.actormesh.runtime.config.HostPort;
 import java.util.HashMap;
 import java.util.Map;
-import io.actormesh.runtime.config.HostPort;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An instance of an external service, as reported by discovery.
@@ -39,10 +39,16 @@ public record ExternalInstance(
   /** Creates a ready instance whose zone and version are the labels with those names. */
   static ExternalInstance of(HostPort address, String hostName, Map<String, String> labels) {
     return new ExternalInstance(
-        address, hostName, State.READY, labels.getOrDefault("zone", ""), labels.getOrDefault("version", ""), 1, labels);
+        address,
+        hostName,
+        State.READY,
+        labels.getOrDefault("zone", ""),
+        labels.getOrDefault("version", ""),
+        1,
+        labels);
   }
 
-  /** Reads a validated element of the {@code endpoints} setting. */
+  /** Reads a validated element of the static list. */
   static ExternalInstance read(Config endpoint) {
     HostPort address = HostPort.parse(endpoint.getString("address")).orElseThrow();
     Map<String, String> labels = new HashMap<>();

@@ -1,14 +1,14 @@
 package io.actormesh.runtime.external;
 
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.tls.ClientFiles;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.pekko.discovery.Lookup;
 import org.jetbrains.annotations.ApiStatus;

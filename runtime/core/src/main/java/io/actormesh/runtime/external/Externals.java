@@ -1,24 +1,24 @@
 package io.actormesh.runtime.external;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.jetbrains.annotations.ApiStatus;
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentHashMap;
 import com.typesafe.config.Config;
-import io.actormesh.runtime.policy.ConfiguredPolicies;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import java.util.concurrent.Executor;
-import io.actormesh.runtime.client.ExternalCalls;
-import io.actormesh.runtime.policy.ExternalDefaults;
-import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.router.cluster.ExternalRoute;
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.policy.ExternalDefaults;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.policy.PublishedPolicy;
-import io.actormesh.runtime.link.http.UpstreamTls;
 
 /**
  * The external services of a node. A configured service is discovered from startup, and any other
@@ -97,7 +97,8 @@ public final class Externals implements AutoCloseable {
         new ClientKey(service, owner),
         key -> {
           Service started = service(service);
-          return new ExternalClient(started.settings(), started.calls(), owner, environment.callbacks(), system);
+          return new ExternalClient(
+              started.settings(), started.calls(), owner, environment.callbacks(), system);
         });
   }
 
@@ -128,8 +129,11 @@ public final class Externals implements AutoCloseable {
         warnings.addAll(service.tls().warnings());
       }
     }
-    if (!services.isEmpty() && (System.getProperty("http.proxyHost") != null || System.getProperty("https.proxyHost") != null)) {
-      warnings.add("The JVM is configured with an HTTP proxy, but external services are called directly.");
+    if (!services.isEmpty()
+        && (System.getProperty("http.proxyHost") != null
+            || System.getProperty("https.proxyHost") != null)) {
+      warnings.add(
+          "The JVM is configured with an HTTP proxy, but external services are called directly.");
     }
     return warnings;
   }
@@ -150,20 +154,33 @@ public final class Externals implements AutoCloseable {
 
   private Service create(String name) {
     ExternalSettings settings = ExternalSettings.of(external, name);
-    UpstreamTls tls = settings.secure() ? UpstreamTls.load("actormesh.external." + name, settings.tls(), blocking) : null;
+    UpstreamTls tls =
+        settings.secure()
+            ? UpstreamTls.load("actormesh.external." + name, settings.tls(), blocking)
+            : null;
     InstanceSource source = sources.of(settings);
     ConfiguredPolicies policies = environment.policies();
     PublishedPolicy policy =
         policies.ofExternal(
-            name, new ExternalDefaults(settings.deadline(), settings.maxAttempts(), settings.maxInFlight()));
+            name,
+            new ExternalDefaults(
+                settings.deadline(), settings.maxAttempts(), settings.maxInFlight()));
     ExternalRoute route =
         environment.endpoints().addExternal(name, () -> policy.current().route(policies.groups()));
     ExternalEndpoints endpoints = new ExternalEndpoints(settings, tls, policy, route, environment);
     DiscoveryPoller discovery =
         new DiscoveryPoller(
-            settings, source, endpoints::update, external.root().containsKey(name), environment.ticker(), environment.timer());
+            settings,
+            source,
+            endpoints::update,
+            external.root().containsKey(name),
+            environment.ticker(),
+            environment.timer());
     ExternalCalls calls =
-        environment.clients().addExternal(new ExternalDestination(route.route(), policy, discovery, environment.gate()));
+        environment
+            .clients()
+            .addExternal(
+                new ExternalDestination(route.route(), policy, discovery, environment.gate()));
     discovery.start();
     startFailures.remove(name);
     return new Service(settings, calls, endpoints, discovery, tls);

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.external;
 
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import io.actormesh.runtime.link.http.Upstream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A single health check request to an endpoint. */
 @FunctionalInterface
@@ -31,7 +31,8 @@ interface HealthProbe {
    *
    * @param tcp creates a client without connections
    */
-  static @Nullable HealthProbe of(String setting, Upstream http, Upstream grpc, Supplier<Upstream> tcp) {
+  static @Nullable HealthProbe of(
+      String setting, Upstream http, Upstream grpc, Supplier<Upstream> tcp) {
     if (setting.startsWith("/")) {
       return () -> HealthProbes.http(http, setting);
     }

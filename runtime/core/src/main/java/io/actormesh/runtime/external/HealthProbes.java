@@ -1,19 +1,20 @@
 package io.actormesh.runtime.external;
 
-import java.nio.ByteBuffer;
-import org.apache.pekko.util.ByteString;
-import java.util.concurrent.CompletableFuture;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.external.HealthProbe.Result;
 import io.actormesh.runtime.link.http.Exchange;
-import java.util.function.Function;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.actormesh.runtime.link.http.ResponseHandler;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import io.actormesh.runtime.external.HealthProbe.Result;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.pekko.util.ByteString;
 
 /** The HTTP, gRPC and TCP health probes. */
 final class HealthProbes {
@@ -35,7 +36,10 @@ final class HealthProbes {
             .connect()
             .whenComplete(
                 (connected, failure) ->
-                    result.complete(failure == null ? Result.HEALTHY : new Result(String.valueOf(failure.getMessage()))));
+                    result.complete(
+                        failure == null
+                            ? Result.HEALTHY
+                            : new Result(String.valueOf(failure.getMessage()))));
     var unusedClose = result.thenRun(upstream::close);
     return result;
   }
@@ -44,9 +48,12 @@ final class HealthProbes {
   static CompletableFuture<Result> http(Upstream upstream, String path) {
     return send(
         upstream,
-        new UpstreamRequest("GET", path, headers(), ByteString.emptyByteString(), null, true, MAX_RESPONSE_BYTES),
+        new UpstreamRequest(
+            "GET", path, headers(), ByteString.emptyByteString(), null, true, MAX_RESPONSE_BYTES),
         response ->
-            response.status() < 400 ? Result.HEALTHY : new Result("GET " + path + " returned status " + response.status()));
+            response.status() < 400
+                ? Result.HEALTHY
+                : new Result("GET " + path + " returned status " + response.status()));
   }
 
   /**
@@ -62,7 +69,14 @@ final class HealthProbes {
     HttpHeaders headers = headers().set("content-type", "application/grpc").set("te", "trailers");
     return send(
         upstream,
-        new UpstreamRequest("POST", "/grpc.health.v1.Health/Check", headers, ByteString.fromArray(frame.array()), null, true, MAX_RESPONSE_BYTES),
+        new UpstreamRequest(
+            "POST",
+            "/grpc.health.v1.Health/Check",
+            headers,
+            ByteString.fromArray(frame.array()),
+            null,
+            true,
+            MAX_RESPONSE_BYTES),
         HealthProbes::evaluateGrpc);
   }
 
@@ -75,7 +89,9 @@ final class HealthProbes {
     if (!"0".equals(status)) {
       return new Result(
           status == null
-              ? "the gRPC health check returned HTTP status " + response.status() + " without a gRPC status"
+              ? "the gRPC health check returned HTTP status "
+                  + response.status()
+                  + " without a gRPC status"
               : "the gRPC health check failed with status " + status);
     }
     return response.body().slice(FRAME_HEADER_BYTES, FRAME_HEADER_BYTES + 2).equals(SERVING)

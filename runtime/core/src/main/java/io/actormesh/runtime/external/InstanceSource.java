@@ -1,7 +1,7 @@
 package io.actormesh.runtime.external;
 
-import java.util.concurrent.CompletionStage;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** A source of the instances of one external service. */
 @FunctionalInterface

@@ -1,23 +1,23 @@
 package io.actormesh.runtime.external;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import java.util.concurrent.CompletableFuture;
 import com.typesafe.config.Config;
 import io.actormesh.membership.consul.ConsulClient;
 import io.actormesh.membership.consul.ConsulEntry;
 import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.membership.formation.DiscoveredNodes;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import java.time.Duration;
 import io.actormesh.membership.kubernetes.EndpointSlices;
-import java.util.HashMap;
-import java.net.InetAddress;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.apache.pekko.discovery.ServiceDiscovery;
 import io.actormesh.membership.kubernetes.SliceEndpoint;
 import io.actormesh.runtime.config.HostPort;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.discovery.Discovery;
+import org.apache.pekko.discovery.ServiceDiscovery;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the instance source that the settings of an external service select. Thread-safe. */
 final class InstanceSources {
@@ -41,10 +41,12 @@ final class InstanceSources {
       return () ->
           client
               .passingInstances(settings.lookup().serviceName())
-              .thenApply(entries -> entries.stream().map(each -> instance(each, settings)).toList());
+              .thenApply(
+                  entries -> entries.stream().map(each -> instance(each, settings)).toList());
     }
     // An application's own Pekko discovery method takes precedence over the built-in name.
-    if (settings.discovery().equals(KUBERNETES) && !config().hasPath("pekko.discovery.kubernetes.class")) {
+    if (settings.discovery().equals(KUBERNETES)
+        && !config().hasPath("pekko.discovery.kubernetes.class")) {
       EndpointSlices slices =
           new EndpointSlices(
               config().getConfig("pekko.discovery.kubernetes-api"),
@@ -62,7 +64,10 @@ final class InstanceSources {
         discovery
             .lookup(settings.lookup(), LOOKUP_TIMEOUT)
             .thenApply(
-                resolved -> resolved.getAddresses().stream().map(each -> instance(each, settings)).toList());
+                resolved ->
+                    resolved.getAddresses().stream()
+                        .map(each -> instance(each, settings))
+                        .toList());
   }
 
   private Config config() {
@@ -74,7 +79,9 @@ final class InstanceSources {
       consul =
           new ConsulClient(
               ConsulSettings.from(config().getConfig("actormesh.consul")),
-              system.dispatchers().lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+              system
+                  .dispatchers()
+                  .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
     }
     return consul;
   }
@@ -84,7 +91,9 @@ final class InstanceSources {
     Map<String, String> labels = new HashMap<>();
     for (String tag : entry.tags()) {
       int equals = tag.indexOf('=');
-      labels.put(equals > 0 ? tag.substring(0, equals) : tag, equals > 0 ? tag.substring(equals + 1) : "true");
+      labels.put(
+          equals > 0 ? tag.substring(0, equals) : tag,
+          equals > 0 ? tag.substring(equals + 1) : "true");
     }
     labels.putAll(entry.meta());
     int port = entry.port() == 0 ? settings.port() : entry.port();
@@ -94,7 +103,10 @@ final class InstanceSources {
   private static ExternalInstance instance(SliceEndpoint endpoint, ExternalSettings settings) {
     ExternalInstance.State state;
     if (endpoint.terminating()) {
-      state = endpoint.serving() ? ExternalInstance.State.TERMINATING : ExternalInstance.State.NOT_READY;
+      state =
+          endpoint.serving()
+              ? ExternalInstance.State.TERMINATING
+              : ExternalInstance.State.NOT_READY;
     } else {
       state = endpoint.ready() ? ExternalInstance.State.READY : ExternalInstance.State.NOT_READY;
     }
@@ -115,6 +127,7 @@ final class InstanceSources {
     // name is needed only to verify a certificate.
     String host = target.getAddress().map(InetAddress::getHostAddress).orElse(target.host());
     int port = target.getPort().map(Integer.class::cast).orElse(settings.port());
-    return ExternalInstance.of(new HostPort(host, port), settings.secure() ? target.host() : host, Map.of());
+    return ExternalInstance.of(
+        new HostPort(host, port), settings.secure() ? target.host() : host, Map.of());
   }
 }

@@ -1,14 +1,14 @@
 package io.actormesh.runtime.external;
 
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
+import io.actormesh.runtime.link.http.StreamedBody;
 import java.nio.ByteBuffer;
-import org.apache.pekko.util.ByteString;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
-import io.actormesh.runtime.link.http.StreamedBody;
+import org.apache.pekko.util.ByteString;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
 
 /**
  * A request body that is read from one of the JDK's body publishers. Publishers of files and input

@@ -1,14 +1,14 @@
 package io.actormesh.runtime.external;
 
-import java.net.URI;
-import org.apache.pekko.util.ByteString;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import java.util.concurrent.Executor;
 import io.actormesh.runtime.client.ExternalRequest;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.util.function.UnaryOperator;
 import io.actormesh.runtime.link.http.UpstreamRequest;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.net.URI;
 import java.net.http.HttpRequest;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.util.ByteString;
 
 /** Converts the request that an application builds with the JDK's API for the node's transport. */
 final class JdkRequests {
@@ -35,7 +35,12 @@ final class JdkRequests {
   ExternalRequest create() {
     HttpRequest first = build();
     return new ExternalRequest(
-        first.method(), convert(first), false, false, () -> convert(build()), first.timeout().orElse(null));
+        first.method(),
+        convert(first),
+        false,
+        false,
+        () -> convert(build()),
+        first.timeout().orElse(null));
   }
 
   private HttpRequest build() {

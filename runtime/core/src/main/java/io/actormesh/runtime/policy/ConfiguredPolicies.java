@@ -281,7 +281,11 @@ public final class ConfiguredPolicies implements Policies {
               ServicePolicy policy = resolved.policy();
               changed.put(
                   service,
-                  new Prospect(policy, resolved.effective(policy), entry.idempotentOperations(), entry.isExternal()));
+                  new Prospect(
+                      policy,
+                      resolved.effective(policy),
+                      entry.idempotentOperations(),
+                      entry.isExternal()));
             }
           });
     }
@@ -350,7 +354,8 @@ public final class ConfiguredPolicies implements Policies {
   @ApiStatus.Internal
   public Prospect present(String service) {
     KnownService entry = displayedEntry(service);
-    return new Prospect(entry.current(), entry.effective(), entry.idempotentOperations(), entry.isExternal());
+    return new Prospect(
+        entry.current(), entry.effective(), entry.idempotentOperations(), entry.isExternal());
   }
 
   /** Returns the effective policy of a service with the origin of each value. */

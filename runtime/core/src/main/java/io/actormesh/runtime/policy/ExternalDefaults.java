@@ -1,13 +1,13 @@
 package io.actormesh.runtime.policy;
 
-import org.jetbrains.annotations.ApiStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
-import java.time.Duration;
 import io.actormesh.runtime.config.Findings;
-import java.util.Map;
 import io.actormesh.runtime.config.StrictConfig;
+import java.time.Duration;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The policy values that {@code actormesh.external.<service>} defines. They override {@code

@@ -1,14 +1,14 @@
 package io.actormesh.runtime.policy;
 
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current policy of one service, with the contract and ingress routes that it is validated
@@ -85,7 +85,9 @@ final class KnownService {
 
   /** Returns the policy that a configuration would produce, without applying it. */
   ResolvedPolicy preview(PolicyConfig config) {
-    return externalResolver == null ? config.resolve(resolved.service(), contract) : externalResolver.apply(config);
+    return externalResolver == null
+        ? config.resolve(resolved.service(), contract)
+        : externalResolver.apply(config);
   }
 
   /**

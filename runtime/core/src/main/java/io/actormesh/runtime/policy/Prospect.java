@@ -13,7 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
-public record Prospect(ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent, boolean external) {
+public record Prospect(
+    ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent, boolean external) {
 
   /** Creates the prospect of a mesh service. */
   public Prospect(ServicePolicy policy, EffectivePolicy effective, Set<String> idempotent) {

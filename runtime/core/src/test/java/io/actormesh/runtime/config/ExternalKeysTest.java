@@ -28,8 +28,12 @@ class ExternalKeysTest {
 
   @Test
   void reportsInvalidEndpointsAndHealthCheck() {
-    assertThat(problems("external.billing.endpoints = [{ address = \"a:1\", labels.tier = gold }]")).isEmpty();
-    assertThat(problems("external.billing { discovery = dns, health-check = health, endpoints = [{ address = a }, { address = \"b:1\", wieght = 2 }] }"))
+    assertThat(problems("external.billing.endpoints = [{ address = \"a:1\", labels.tier = gold }]"))
+        .isEmpty();
+    assertThat(
+            problems(
+                "external.billing { discovery = dns, health-check = health, endpoints = [{ address"
+                    + " = a }, { address = \"b:1\", wieght = 2 }] }"))
         .containsExactlyInAnyOrder(
             "actormesh.external.billing.discovery",
             "actormesh.external.billing.health-check",

@@ -1,16 +1,17 @@
 package io.actormesh.runtime.external;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.HostPort;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import com.typesafe.config.ConfigFactory;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.actormesh.runtime.config.HostPort;
 
 class DiscoveryPollerTest {
 
@@ -22,9 +23,16 @@ class DiscoveryPollerTest {
   private CompletableFuture<List<ExternalInstance>> result = new CompletableFuture<>();
 
   private DiscoveryPoller start(boolean configured) {
-    ExternalSettings settings = ExternalSettings.of(ConfigFactory.load().getConfig("actormesh.external"), "billing");
+    ExternalSettings settings =
+        ExternalSettings.of(ConfigFactory.load().getConfig("actormesh.external"), "billing");
     DiscoveryPoller poller =
-        new DiscoveryPoller(settings, () -> result, updates::add, configured, () -> 100, (delay, task) -> timers.add(task));
+        new DiscoveryPoller(
+            settings,
+            () -> result,
+            updates::add,
+            configured,
+            () -> 100,
+            (delay, task) -> timers.add(task));
     poller.start();
     return poller;
   }
@@ -39,7 +47,8 @@ class DiscoveryPollerTest {
     result = CompletableFuture.failedFuture(new IOException("no name server"));
     timers.remove().run();
     assertThat(updates).containsExactly(FOUND);
-    assertThat(poller.warning().orElseThrow()).contains("billing", "last known instances", "no name server");
+    assertThat(poller.warning().orElseThrow())
+        .contains("billing", "last known instances", "no name server");
 
     result = CompletableFuture.completedFuture(List.of());
     timers.remove().run();

@@ -1,33 +1,34 @@
 package io.actormesh.grpc.client;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.MessageLite;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
-import org.apache.pekko.util.ByteString;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
-import java.util.concurrent.CompletableFuture;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import java.time.Duration;
-import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.client.ExternalRequest;
+import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcMessage;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.util.Locale;
-import com.google.protobuf.MessageLite;
-import org.apache.pekko.NotUsed;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.link.http.ResponseStream;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 import io.actormesh.runtime.link.http.StreamedBody;
-import org.reactivestreams.Subscriber;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
-import static java.util.Objects.requireNonNull;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
 
 /**
  * A client for an external gRPC service. Its calls use the service's policy, and inherit the
@@ -45,7 +46,8 @@ import static java.util.Objects.requireNonNull;
  */
 public final class GrpcClient {
 
-  private static final Pattern METADATA_NAME = Pattern.compile("(?!grpc-|te$|content-)[a-z0-9_.-]+");
+  private static final Pattern METADATA_NAME =
+      Pattern.compile("(?!grpc-|te$|content-)[a-z0-9_.-]+");
   private static final Pattern METADATA_VALUE = Pattern.compile("[ -~]*");
 
   private final ExternalClient service;
@@ -53,7 +55,11 @@ public final class GrpcClient {
   private final @Nullable Duration deadline;
   private final @Nullable Priority priority;
 
-  private GrpcClient(ExternalClient service, HttpHeaders headers, @Nullable Duration deadline, @Nullable Priority priority) {
+  private GrpcClient(
+      ExternalClient service,
+      HttpHeaders headers,
+      @Nullable Duration deadline,
+      @Nullable Priority priority) {
     this.service = service;
     this.headers = headers;
     this.deadline = deadline;
@@ -63,7 +69,10 @@ public final class GrpcClient {
   /** Returns a gRPC client for an external service. */
   public static GrpcClient of(ExternalClient service) {
     HttpHeaders headers =
-        new DefaultHttpHeaders().set("content-type", GrpcHeaders.CONTENT_TYPE).set("te", "trailers").set("user-agent", "actormesh");
+        new DefaultHttpHeaders()
+            .set("content-type", GrpcHeaders.CONTENT_TYPE)
+            .set("te", "trailers")
+            .set("user-agent", "actormesh");
     return new GrpcClient(requireNonNull(service, "service"), headers, null, null);
   }
 
@@ -92,10 +101,13 @@ public final class GrpcClient {
     String lowerCase = name.toLowerCase(Locale.ROOT);
     if (!METADATA_NAME.matcher(lowerCase).matches()) {
       throw new IllegalArgumentException(
-          "name: '" + name + "' (expected: letters, digits, '_', '.' and '-', and no name that gRPC reserves)");
+          "name: '"
+              + name
+              + "' (expected: letters, digits, '_', '.' and '-', and no name that gRPC reserves)");
     }
     if (!METADATA_VALUE.matcher(value).matches()) {
-      throw new IllegalArgumentException("value: invalid character in " + name + " (expected: printable ASCII)");
+      throw new IllegalArgumentException(
+          "value: invalid character in " + name + " (expected: printable ASCII)");
     }
     return new GrpcClient(service, headers.copy().set(lowerCase, value), deadline, priority);
   }
@@ -109,13 +121,14 @@ public final class GrpcClient {
    * Calls a client-streaming method. The deadline covers the whole call, which is not retried after
    * the stream has started.
    */
-  public <R> CompletableFuture<R> call(GrpcMethod<R> method, Source<? extends MessageLite, ?> requests) {
+  public <R> CompletableFuture<R> call(
+      GrpcMethod<R> method, Source<? extends MessageLite, ?> requests) {
     return single(method, request(method, ByteString.emptyByteString(), body(requests), false));
   }
 
   /**
-   * Calls a server-streaming method each time the returned source is run. The deadline applies until
-   * the service sends its response headers, which many services do with the first message.
+   * Calls a server-streaming method each time the returned source is run. The deadline applies
+   * until the service sends its response headers, which many services do with the first message.
    */
   public <R> Source<R, NotUsed> stream(GrpcMethod<R> method, MessageLite request) {
     return streamed(method, request(method, frame(request), null, true));
@@ -125,7 +138,8 @@ public final class GrpcClient {
    * Calls a bidirectional streaming method each time the returned source is run. The deadline
    * applies until the service sends its response headers.
    */
-  public <R> Source<R, NotUsed> stream(GrpcMethod<R> method, Source<? extends MessageLite, ?> requests) {
+  public <R> Source<R, NotUsed> stream(
+      GrpcMethod<R> method, Source<? extends MessageLite, ?> requests) {
     return streamed(method, request(method, ByteString.emptyByteString(), body(requests), true));
   }
 
@@ -165,35 +179,50 @@ public final class GrpcClient {
         .mapMaterializedValue(ignored -> NotUsed.getInstance());
   }
 
-  private <R> Source<R, ?> responses(GrpcMethod<R> method, CompletableFuture<UpstreamResponse> exchange) {
+  private <R> Source<R, ?> responses(
+      GrpcMethod<R> method, CompletableFuture<UpstreamResponse> exchange) {
     return Source.completionStage(exchange)
         .flatMapConcat(response -> decoder(method, response).stream())
-        .watchTermination((ignored, done) -> done.whenComplete((result, failure) -> abort(exchange)));
+        .watchTermination(
+            (ignored, done) -> done.whenComplete((result, failure) -> abort(exchange)));
   }
 
   private static void abort(CompletableFuture<UpstreamResponse> exchange) {
     exchange.cancel(true);
-    var unused = exchange.thenAccept(response -> Optional.ofNullable(response.stream()).ifPresent(ResponseStream::cancel));
+    var unused =
+        exchange.thenAccept(
+            response -> Optional.ofNullable(response.stream()).ifPresent(ResponseStream::cancel));
   }
 
   private <R> ResponseDecoder<R> decoder(GrpcMethod<R> method, UpstreamResponse response) {
-    return new ResponseDecoder<>(service.service(), method, response, Math.toIntExact(service.maxReply()));
+    return new ResponseDecoder<>(
+        service.service(), method, response, Math.toIntExact(service.maxReply()));
   }
 
-  private ExternalRequest request(GrpcMethod<?> method, ByteString message, @Nullable StreamedBody stream, boolean streamsResponse) {
+  private ExternalRequest request(
+      GrpcMethod<?> method,
+      ByteString message,
+      @Nullable StreamedBody stream,
+      boolean streamsResponse) {
     long limit = streamsResponse ? UpstreamRequest.STREAM_RESPONSE : service.maxReply();
-    UpstreamRequest http = new UpstreamRequest("POST", method.path(), headers, message, stream, method.isIdempotent(), limit);
+    UpstreamRequest http =
+        new UpstreamRequest(
+            "POST", method.path(), headers, message, stream, method.isIdempotent(), limit);
     // A response stream may outlive the deadline, so the service must not be told to end it.
     return new ExternalRequest(method.operation(), http, false, !streamsResponse, null, null);
   }
 
   private CallOptions options() {
-    return new CallOptions(deadline, priority, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
+    return new CallOptions(
+        deadline, priority, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
   }
 
   private <M extends MessageLite> StreamedBody body(Source<M, ?> requests) {
     return subscriber -> {
-      var unused = requests.map(GrpcClient::frame).runWith(Sink.fromSubscriber(narrow(subscriber)), service.system());
+      var unused =
+          requests
+              .map(GrpcClient::frame)
+              .runWith(Sink.fromSubscriber(narrow(subscriber)), service.system());
     };
   }
 

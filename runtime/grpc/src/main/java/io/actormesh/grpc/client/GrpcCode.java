@@ -1,6 +1,8 @@
 package io.actormesh.grpc.client;
 
-/** The <a href="https://grpc.io/docs/guides/status-codes/">status code</a> of a failed gRPC call. */
+/**
+ * The <a href="https://grpc.io/docs/guides/status-codes/">status code</a> of a failed gRPC call.
+ */
 public enum GrpcCode {
   CANCELLED,
   UNKNOWN,

@@ -17,8 +17,16 @@ public final class GrpcException extends RuntimeException {
   private final String description;
   private final TreeMap<String, String> trailers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-  GrpcException(String call, GrpcCode code, String description, Iterable<Map.Entry<String, String>> trailers) {
-    super(call + " failed with " + code + (description.isEmpty() ? "" : ": " + description), null, false, false);
+  GrpcException(
+      String call,
+      GrpcCode code,
+      String description,
+      Iterable<Map.Entry<String, String>> trailers) {
+    super(
+        call + " failed with " + code + (description.isEmpty() ? "" : ": " + description),
+        null,
+        false,
+        false);
     this.code = code;
     this.description = description;
     trailers.forEach(trailer -> this.trailers.putIfAbsent(trailer.getKey(), trailer.getValue()));

@@ -1,8 +1,9 @@
 package io.actormesh.grpc.client;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.Parser;
 import java.util.regex.Pattern;
-import static java.util.Objects.requireNonNull;
 
 /**
  * A method of an external gRPC service. Immutable.

@@ -1,26 +1,26 @@
 package io.actormesh.grpc.client;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import org.apache.pekko.util.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcDeframer;
 import io.actormesh.runtime.grpc.GrpcFramingException;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcMessage;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.netty.handler.codec.http.HttpHeaders;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.List;
-import io.actormesh.runtime.failure.MeshFailure;
-import org.apache.pekko.NotUsed;
-import java.util.Optional;
 import io.actormesh.runtime.link.http.ResponseStream;
-import org.apache.pekko.stream.javadsl.Source;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** Decodes the messages and the status of one response. Not thread-safe. */
 final class ResponseDecoder<R> {
@@ -47,7 +47,9 @@ final class ResponseDecoder<R> {
     if (messages.size() != 1) {
       throw failure(
           FailureCode.REPLY_NOT_READABLE,
-          "Received " + messages.size() + " response messages (expected: 1). Use GrpcClient.stream for a streaming method.");
+          "Received "
+              + messages.size()
+              + " response messages (expected: 1). Use GrpcClient.stream for a streaming method.");
     }
     return messages.get(0);
   }
@@ -58,7 +60,8 @@ final class ResponseDecoder<R> {
       checkStatus(response.trailers());
     }
     ResponseStream body = response.stream();
-    Source<ByteString, NotUsed> chunks = body == null ? Source.single(response.body()) : Source.fromPublisher(body);
+    Source<ByteString, NotUsed> chunks =
+        body == null ? Source.single(response.body()) : Source.fromPublisher(body);
     // An empty element marks the end, so that the status is checked after the last message.
     return chunks
         .map(Optional::of)
@@ -74,7 +77,10 @@ final class ResponseDecoder<R> {
             })
         .mapError(
             UpstreamFailure.class,
-            lost -> failure(FailureCode.ENDPOINT_LOST, "The response stream was interrupted: " + lost.getMessage() + "."));
+            lost ->
+                failure(
+                    FailureCode.ENDPOINT_LOST,
+                    "The response stream was interrupted: " + lost.getMessage() + "."));
   }
 
   private List<R> read(ByteString chunk) {
@@ -88,7 +94,9 @@ final class ResponseDecoder<R> {
     } catch (GrpcFramingException e) {
       throw invalidFraming(e);
     } catch (InvalidProtocolBufferException e) {
-      throw failure(FailureCode.REPLY_NOT_READABLE, "Failed to parse the response message: " + e.getMessage());
+      throw failure(
+          FailureCode.REPLY_NOT_READABLE,
+          "Failed to parse the response message: " + e.getMessage());
     }
     return messages;
   }
@@ -107,7 +115,8 @@ final class ResponseDecoder<R> {
     String value = trailers.get(GrpcHeaders.STATUS);
     String call = "The call to " + method + " of " + service;
     if (value == null) {
-      String description = "the response has HTTP status " + response.status() + " and no gRPC status";
+      String description =
+          "the response has HTTP status " + response.status() + " and no gRPC status";
       throw new GrpcException(call, codeOf(response.status()), description, trailers);
     }
     GrpcStatus status = GrpcStatus.parse(value);
@@ -136,6 +145,8 @@ final class ResponseDecoder<R> {
   }
 
   private MeshFailure failure(FailureCode code, String message) {
-    return MeshFailure.of(new FailureDetail(code, service, method.operation(), message, List.of(), Started.YES, null));
+    return MeshFailure.of(
+        new FailureDetail(
+            code, service, method.operation(), message, List.of(), Started.YES, null));
   }
 }

@@ -1,33 +1,17 @@
 package io.actormesh.grpc.client;
 
-import org.junit.jupiter.api.AfterAll;
-import io.actormesh.runtime.call.AmbientContext;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.actormesh.runtime.call.Baggage;
-import org.junit.jupiter.api.BeforeAll;
-import io.actormesh.runtime.call.CallContext;
-import java.util.concurrent.CompletableFuture;
-import io.actormesh.runtime.failure.DeadlineExceeded;
-import java.time.Duration;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
-import io.actormesh.testkit.MeshCluster;
-import org.apache.pekko.NotUsed;
-import io.actormesh.runtime.call.Priority;
-import java.util.Set;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
 import com.google.protobuf.StringValue;
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.testkit.MeshCluster;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -39,14 +23,32 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Tests calls to grpc-java servers. */
 @NullMarked
 class GrpcClientTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final GrpcMethod<StringValue> RUN = GrpcMethod.of("test.Script/Run", StringValue.parser());
+  private static final GrpcMethod<StringValue> RUN =
+      GrpcMethod.of("test.Script/Run", StringValue.parser());
   private static final ScriptServer ONE = new ScriptServer("one", true);
   private static final ScriptServer TWO = new ScriptServer("two", false);
   private static MeshCluster mesh;
@@ -69,7 +71,10 @@ class GrpcClientTest {
               .build();
       var builder =
           NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-              .addService(ServerServiceDefinition.builder("test.Script").addMethod(method, ServerCalls.asyncBidiStreamingCall(this::run)).build());
+              .addService(
+                  ServerServiceDefinition.builder("test.Script")
+                      .addMethod(method, ServerCalls.asyncBidiStreamingCall(this::run))
+                      .build());
       if (withHealthService) {
         builder.addService(health.getHealthService());
       }
@@ -95,13 +100,18 @@ class GrpcClientTest {
         private void execute(String command) {
           switch (command) {
             case "name" -> responses.onNext(StringValue.of(name));
-            case "deadline" -> responses.onNext(StringValue.of(String.valueOf(Context.current().getDeadline().timeRemaining(TimeUnit.SECONDS))));
+            case "deadline" ->
+                responses.onNext(
+                    StringValue.of(
+                        String.valueOf(
+                            Context.current().getDeadline().timeRemaining(TimeUnit.SECONDS))));
             case "hang" -> open = false;
             case "skip" -> {}
             case "two fails" -> execute(name.equals("two") ? "INTERNAL" : "skip");
             default -> {
               open = false;
-              responses.onError(Status.Code.valueOf(command).toStatus().withDescription("für Ann").asException());
+              responses.onError(
+                  Status.Code.valueOf(command).toStatus().withDescription("für Ann").asException());
             }
           }
         }
@@ -140,7 +150,11 @@ class GrpcClientTest {
           ejected.balance.algorithm = round-robin
         }
         """;
-    mesh = MeshCluster.builder().nodes(1).config(config.replace("ONE", ONE.endpoint()).replace("TWO", TWO.endpoint())).start();
+    mesh =
+        MeshCluster.builder()
+            .nodes(1)
+            .config(config.replace("ONE", ONE.endpoint()).replace("TWO", TWO.endpoint()))
+            .start();
   }
 
   @AfterAll
@@ -153,8 +167,12 @@ class GrpcClientTest {
   @Test
   void callsUnaryMethodWithInheritedDeadline() {
     long deadline = Ticker.system().nowNanos() + Duration.ofSeconds(100).toNanos();
-    CallContext previous = AmbientContext.enter(new CallContext("shop", "order", "test", Priority.NORMAL, deadline, 1, null, null, Baggage.EMPTY));
-    CompletableFuture<StringValue> reply = client("single").withDeadline(Duration.ofHours(1)).call(RUN, StringValue.of("deadline"));
+    CallContext previous =
+        AmbientContext.enter(
+            new CallContext(
+                "shop", "order", "test", Priority.NORMAL, deadline, 1, null, null, Baggage.EMPTY));
+    CompletableFuture<StringValue> reply =
+        client("single").withDeadline(Duration.ofHours(1)).call(RUN, StringValue.of("deadline"));
     AmbientContext.leave(previous);
 
     assertThat(Integer.parseInt(join(reply).getValue())).isBetween(1, 100);
@@ -162,50 +180,75 @@ class GrpcClientTest {
 
   @Test
   void errorStatusFailsWithTypedException() {
-    GrpcException failure = (GrpcException) failure(client("single").call(RUN, StringValue.of("NOT_FOUND")));
+    GrpcException failure =
+        (GrpcException) failure(client("single").call(RUN, StringValue.of("NOT_FOUND")));
 
     assertThat(failure.code()).isEqualTo(GrpcCode.NOT_FOUND);
     assertThat(failure.description()).isEqualTo("für Ann");
-    assertThat(failure(client("single").call(RUN, StringValue.of("name,name")))).hasMessageContaining("2 response messages");
+    assertThat(failure(client("single").call(RUN, StringValue.of("name,name"))))
+        .hasMessageContaining("2 response messages");
   }
 
   @Test
   void retriesUnavailableOnlyIfMethodIsIdempotent() {
     int before = ONE.calls.get() + TWO.calls.get();
 
-    assertThat(failure(client("retried").call(RUN, StringValue.of("UNAVAILABLE")))).isInstanceOf(GrpcException.class);
+    assertThat(failure(client("retried").call(RUN, StringValue.of("UNAVAILABLE"))))
+        .isInstanceOf(GrpcException.class);
     assertThat(ONE.calls.get() + TWO.calls.get()).isEqualTo(before + 1);
 
-    assertThat(failure(client("retried").call(RUN.idempotent(), StringValue.of("UNAVAILABLE")))).isInstanceOf(GrpcException.class);
+    assertThat(failure(client("retried").call(RUN.idempotent(), StringValue.of("UNAVAILABLE"))))
+        .isInstanceOf(GrpcException.class);
     assertThat(ONE.calls.get() + TWO.calls.get()).isEqualTo(before + 3);
   }
 
   @Test
   void streamsInBothDirections() {
-    assertThat(join(client("single").call(RUN, commands("skip", "skip", "name"))).getValue()).isEqualTo("one");
+    assertThat(join(client("single").call(RUN, commands("skip", "skip", "name"))).getValue())
+        .isEqualTo("one");
     assertThat(join(collect(client("single").stream(RUN, StringValue.of("name,name"))))).hasSize(2);
-    assertThat(join(collect(client("single").stream(RUN, commands("name").flatMapConcat(each -> Source.repeat(each).take(1000)))))).hasSize(1000);
-    assertThat(failure(collect(client("single").stream(RUN, StringValue.of("name,ABORTED"))))).isInstanceOf(GrpcException.class).hasMessageContaining("ABORTED");
+    assertThat(
+            join(
+                collect(
+                    client("single").stream(
+                        RUN,
+                        commands("name").flatMapConcat(each -> Source.repeat(each).take(1000))))))
+        .hasSize(1000);
+    assertThat(failure(collect(client("single").stream(RUN, StringValue.of("name,ABORTED")))))
+        .isInstanceOf(GrpcException.class)
+        .hasMessageContaining("ABORTED");
   }
 
   @Test
   void deadlineAndCancellationReachServer() {
-    var hanging = client("single").withDeadline(Duration.ofMillis(200)).call(RUN, commands("hang").concat(Source.never()));
+    var hanging =
+        client("single")
+            .withDeadline(Duration.ofMillis(200))
+            .call(RUN, commands("hang").concat(Source.never()));
     assertThat(failure(hanging)).isInstanceOf(DeadlineExceeded.class);
 
     int before = TWO.cancelled.get() + ONE.cancelled.get();
-    assertThat(join(collect(client("single").stream(RUN, commands("name").concat(Source.never())).take(1)))).hasSize(1);
+    assertThat(
+            join(
+                collect(
+                    client("single").stream(RUN, commands("name").concat(Source.never())).take(1))))
+        .hasSize(1);
     await().atMost(TIMEOUT).until(() -> TWO.cancelled.get() + ONE.cancelled.get() > before);
   }
 
   @Test
   void ejectsEndpointWhoseStreamsEndWithServerFault() {
-    await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
-      for (int i = 0; i < 10; i++) {
-        var unused = join(collect(client("ejected").stream(RUN, StringValue.of("name,two fails"))));
-      }
-      return true;
-    });
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              for (int i = 0; i < 10; i++) {
+                var unused =
+                    join(collect(client("ejected").stream(RUN, StringValue.of("name,two fails"))));
+              }
+              return true;
+            });
   }
 
   @Test
@@ -219,8 +262,10 @@ class GrpcClientTest {
 
   @Test
   void rejectsInvalidMethodAndMetadataNames() {
-    assertThatThrownBy(() -> GrpcMethod.of("Run", StringValue.parser())).hasMessageContaining("package.Service/Method");
-    assertThatThrownBy(() -> client("single").withMetadata("grpc-timeout", "1S")).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> GrpcMethod.of("Run", StringValue.parser()))
+        .hasMessageContaining("package.Service/Method");
+    assertThatThrownBy(() -> client("single").withMetadata("grpc-timeout", "1S"))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   private static Set<String> servers(String service) {

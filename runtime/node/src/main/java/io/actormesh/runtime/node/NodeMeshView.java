@@ -1,7 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.client.ExternalCalls;
-import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeDescriptor;
@@ -15,9 +13,11 @@ import io.actormesh.runtime.admin.NodeView;
 import io.actormesh.runtime.admin.ServiceSummary;
 import io.actormesh.runtime.admin.ServiceView;
 import io.actormesh.runtime.client.CallExplanation;
+import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.mirror.MirrorStats;
 import io.actormesh.runtime.client.mirror.MirroredCall;
 import io.actormesh.runtime.link.LinkState;
+import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.node.StateExplanations.Explanation;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.time.Instant;
@@ -54,8 +54,12 @@ final class NodeMeshView implements MeshView {
 
   @Override
   public List<ServiceSummary> services() {
-    return Stream.concat(node.directory().names().stream(), node.endpoints().externalServices().stream())
-        .distinct().sorted().map(this::summary).toList();
+    return Stream.concat(
+            node.directory().names().stream(), node.endpoints().externalServices().stream())
+        .distinct()
+        .sorted()
+        .map(this::summary)
+        .toList();
   }
 
   @Override
@@ -123,8 +127,10 @@ final class NodeMeshView implements MeshView {
     if (service(service).isEmpty()) {
       return Optional.empty();
     }
-    ExternalCalls external = node.endpoints().isExternal(service) ? node.externals().calls(service) : null;
-    ServicePolicy policy = external == null ? node.plan().policies().of(service).current() : external.policy();
+    ExternalCalls external =
+        node.endpoints().isExternal(service) ? node.externals().calls(service) : null;
+    ServicePolicy policy =
+        external == null ? node.plan().policies().of(service).current() : external.policy();
     HypotheticalCall call =
         new HypotheticalCall(
             node.ticker().nowNanos(), attributes, node.groups(), policy.balance().key());
@@ -133,7 +139,10 @@ final class NodeMeshView implements MeshView {
                 service,
                 call.operation(),
                 node.endpoints().displayedRoute(service).explain(call),
-                external == null ? policy.operation(call.operation()) : ExternalCalls.operationPolicy(policy, call.operation(), UpstreamRequest.isIdempotent(call.operation())),
+                external == null
+                    ? policy.operation(call.operation())
+                    : ExternalCalls.operationPolicy(
+                        policy, call.operation(), UpstreamRequest.isIdempotent(call.operation())),
                 external == null ? node.clients().retriesLeft(service) : external.retriesLeft())
             .toMap());
   }
@@ -146,7 +155,8 @@ final class NodeMeshView implements MeshView {
   }
 
   private boolean isRegistered(String service) {
-    return node.membership().registry().snapshot().services().contains(service) || node.endpoints().isExternal(service);
+    return node.membership().registry().snapshot().services().contains(service)
+        || node.endpoints().isExternal(service);
   }
 
   private ServiceSummary summary(String service) {

@@ -1,18 +1,17 @@
 package io.actormesh.runtime.node;
 
-import java.util.concurrent.Executor;
-import io.actormesh.runtime.external.ExternalEnvironment;
-import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
+import io.actormesh.runtime.external.ExternalEnvironment;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.host.CallContexts;
+import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.node.keyed.KeyedServices;
 import io.actormesh.runtime.node.keyed.NodePersistence;
@@ -23,6 +22,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -65,7 +65,8 @@ final class NodeServices {
                     node.loops().all(),
                     List.of(node.callbacks().executor(), clients.completions()))),
             NodeServices::stopVitals);
-    this.externals = started.add("external services", externals(plan, node, network, clients), Externals::close);
+    this.externals =
+        started.add("external services", externals(plan, node, network, clients), Externals::close);
     externals.start();
     NodeReminders reminders = new NodeReminders(node.actors(), plan, NodeSystem.clock());
     this.entities =
@@ -112,7 +113,8 @@ final class NodeServices {
             state::isLeaving);
   }
 
-  private static Externals externals(NodePlan plan, NodeSystem node, NodeNetwork network, Clients clients) {
+  private static Externals externals(
+      NodePlan plan, NodeSystem node, NodeNetwork network, Clients clients) {
     Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
     return new Externals(
         node.actors(),

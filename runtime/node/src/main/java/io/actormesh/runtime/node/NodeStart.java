@@ -226,7 +226,9 @@ final class NodeStart {
             () -> node.directory().instanceAttributes(registry.snapshot().self()));
     node.metrics().sources().register(MetricSource.QUOTAS, node.clients()::quotaStats);
     node.metrics().sources().register(MetricSource.CALLERS, node.clients()::callerStats);
-    node.metrics().sources().register(MetricSource.EXTERNAL_SERVICES, node.clients()::externalStats);
+    node.metrics()
+        .sources()
+        .register(MetricSource.EXTERNAL_SERVICES, node.clients()::externalStats);
     node.metrics().sources().register(MetricSource.SERVER_LIMITS, node.host()::limitStats);
     node.metrics().sources().register(MetricSource.STATE, node.stateHealth()::snapshot);
     node.metrics().sources().register(MetricSource.VITALS, node.vitals()::snapshot);

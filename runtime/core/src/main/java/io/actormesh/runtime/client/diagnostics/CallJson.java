@@ -1,8 +1,8 @@
 package io.actormesh.runtime.client.diagnostics;
 
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.link.http.UpstreamResponse;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -28,7 +28,9 @@ public final class CallJson {
 
   /** Serializes a reply for a tap, which does not show the bodies of an external service. */
   byte[] tappedReply(Call<?> call, Object reply) {
-    return call.external == null ? reply(call, reply) : ExternalJson.response((UpstreamResponse) reply, false);
+    return call.external == null
+        ? reply(call, reply)
+        : ExternalJson.response((UpstreamResponse) reply, false);
   }
 
   /**

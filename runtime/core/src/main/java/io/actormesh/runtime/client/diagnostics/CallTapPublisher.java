@@ -66,7 +66,9 @@ public final class CallTapPublisher {
         call.trace == null ? "" : call.trace.traceId(),
         call.baggage.toMap(),
         open.body(() -> serializeOrDescribe(() -> json.message(call))),
-        reply == null ? "" : open.body(() -> serializeOrDescribe(() -> json.tappedReply(call, reply))),
+        reply == null
+            ? ""
+            : open.body(() -> serializeOrDescribe(() -> json.tappedReply(call, reply))),
         call.entityKey == null ? "" : call.entityKey);
   }
 

@@ -1,12 +1,13 @@
 package io.actormesh.runtime.client.diagnostics;
 
-import java.io.IOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.io.IOException;
 
 /**
  * The JSON form of exchanges with external services. It omits headers and query strings, because no
@@ -27,7 +28,8 @@ final class ExternalJson {
 
   static byte[] response(UpstreamResponse response, boolean withBody) {
     ObjectNode json = JSON.createObjectNode().put("status", response.status());
-    String grpcStatus = response.trailers().get("grpc-status", response.headers().get("grpc-status"));
+    String grpcStatus =
+        response.trailers().get("grpc-status", response.headers().get("grpc-status"));
     if (grpcStatus != null) {
       json.put("grpcStatus", grpcStatus);
     }

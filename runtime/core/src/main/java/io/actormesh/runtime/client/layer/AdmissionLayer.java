@@ -1,17 +1,17 @@
 package io.actormesh.runtime.client.layer;
 
-import io.actormesh.runtime.client.ExternalTarget;
-import io.actormesh.runtime.client.limit.ExternalThrottle;
-import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
-import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.client.ExternalTarget;
+import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
 import io.actormesh.runtime.client.limit.CallerBytes;
+import io.actormesh.runtime.client.limit.ExternalThrottle;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 
@@ -42,7 +42,8 @@ final class AdmissionLayer implements CallLayer {
 
   /** Applies the access rules of an external service, which has no host that could apply them. */
   private static boolean rejectIfDenied(Call<?> call, ExternalTarget external) {
-    Refusal denial = external.access().externalRefusal(call.service.access(), call.caller, call.identity);
+    Refusal denial =
+        external.access().externalRefusal(call.service.access(), call.caller, call.identity);
     if (denial != null) {
       call.fail(FailureCode.FORBIDDEN, Started.NO, denial.detail(), null);
     }
@@ -79,9 +80,14 @@ final class AdmissionLayer implements CallLayer {
               + ").";
       case CALLER_IN_FLIGHT ->
           "Concurrency limit of " + rejection.value() + " exceeded (" + rejection.limit() + ").";
-      case OVERLOAD -> rejection.limit().equals(ExternalThrottle.NAME)
-          ? "The service is rejecting most calls, so only " + rejection.value() + "% of calls are sent (" + rejection.limit() + ")."
-          : "The service is overloaded, so the call was rejected before it was sent.";
+      case OVERLOAD ->
+          rejection.limit().equals(ExternalThrottle.NAME)
+              ? "The service is rejecting most calls, so only "
+                  + rejection.value()
+                  + "% of calls are sent ("
+                  + rejection.limit()
+                  + ")."
+              : "The service is overloaded, so the call was rejected before it was sent.";
     };
   }
 

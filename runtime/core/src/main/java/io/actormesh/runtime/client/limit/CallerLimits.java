@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client.limit;
 
-import java.util.random.RandomGenerator;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
@@ -23,6 +22,7 @@ import io.actormesh.throttle.Work;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,11 +67,17 @@ public final class CallerLimits {
   }
 
   /** Creates the limits of an external service. */
-  public static CallerLimits ofExternal(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, RandomGenerator random) {
-    return new CallerLimits(throttle, quotas, ticker, new ExternalThrottle(random, ticker.nowNanos()));
+  public static CallerLimits ofExternal(
+      Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, RandomGenerator random) {
+    return new CallerLimits(
+        throttle, quotas, ticker, new ExternalThrottle(random, ticker.nowNanos()));
   }
 
-  private CallerLimits(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, @Nullable ExternalThrottle externalThrottle) {
+  private CallerLimits(
+      Supplier<Throttle> throttle,
+      CallerQuotas quotas,
+      Ticker ticker,
+      @Nullable ExternalThrottle externalThrottle) {
     this.externalThrottle = externalThrottle;
     String inFlightName = externalThrottle == null ? IN_FLIGHT : EXTERNAL_IN_FLIGHT;
     this.inFlightStats = new LimitStats(inFlightName);
@@ -228,7 +234,9 @@ public final class CallerLimits {
 
   /** Returns the statistics of the limits that only an external service has. */
   public List<LimitSnapshot> externalStats() {
-    return externalThrottle == null ? List.of() : List.of(inFlightSnapshot(), externalThrottle.snapshot());
+    return externalThrottle == null
+        ? List.of()
+        : List.of(inFlightSnapshot(), externalThrottle.snapshot());
   }
 
   private LimitSnapshot inFlightSnapshot() {
@@ -243,8 +251,7 @@ public final class CallerLimits {
                 ? Stream.of(overloadStats.snapshot(cut, 0), inFlightSnapshot())
                 : Stream.<LimitSnapshot>empty(),
             Stream.of(
-                rateStats.snapshot(settings.rate(), 0),
-                byteStats.snapshot(settings.byteRate(), 0)),
+                rateStats.snapshot(settings.rate(), 0), byteStats.snapshot(settings.byteRate(), 0)),
             namedLimits.stats(settings.limits()),
             quotas.limitStats())
         .flatMap(each -> each)

@@ -1,18 +1,19 @@
 package io.actormesh.runtime.client.limit;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.Call;
-import io.actormesh.throttle.ClientThrottle;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.LimitStats;
-import io.actormesh.runtime.failure.MeshFailure;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.runtime.call.Priority;
-import java.util.random.RandomGenerator;
+import io.actormesh.throttle.ClientThrottle;
 import io.actormesh.throttle.Decision.Refused;
+import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
-import static java.util.Objects.requireNonNull;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adaptive client-side throttling for an external service. Such a service reports no overload
@@ -49,7 +50,8 @@ public final class ExternalThrottle {
 
   static Outcome outcomeOf(Call<?> call) {
     MeshFailure failure = requireNonNull(call.outcome()).failure();
-    return outcomeOf(failure == null ? null : failure.code(), requireNonNull(call.external).wasOverloaded());
+    return outcomeOf(
+        failure == null ? null : failure.code(), requireNonNull(call.external).wasOverloaded());
   }
 
   /**

@@ -1,13 +1,13 @@
 package io.actormesh.runtime.client.waiting;
 
-import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.router.EndpointSet;
+import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Phase;
-import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.function.Supplier;
 
 /**
@@ -63,7 +63,8 @@ public final class DiscoveryWait implements EndpointWaitRule {
 
   @Override
   public void fail(Call<?> call, EndpointSet endpoints, EndpointWaitRule.FailureReason reason) {
-    if (reason == EndpointWaitRule.FailureReason.DEADLINE && discovery.wasPendingAt(call.deadlineNanos)) {
+    if (reason == EndpointWaitRule.FailureReason.DEADLINE
+        && discovery.wasPendingAt(call.deadlineNanos)) {
       String message = "The deadline expired before service discovery returned an address.";
       call.fail(
           new DeadlineExceeded(
