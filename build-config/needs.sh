@@ -254,3 +254,15 @@ need_grpcurl() {
   quietly "$cache/grpcurl.log" micromamba create -y -p "$cache/grpcurl" --override-channels -c conda-forge \
     grpcurl=1.9 || exit 1
 }
+
+# Copies gRPC's official interop client and server, with their dependencies, into the cache.
+need_grpc_interop() {
+  local pom folder=$cache/grpc-interop
+  pom=$(dirname "${BASH_SOURCE[0]}")/grpc-interop/pom.xml
+  ! cmp -s "$pom" "$folder/installed-pom.xml" || return 0
+  echo "Fetching gRPC's interop tests"
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  quietly "$cache/grpc-interop.log" mvn -B -f "$pom" dependency:copy-dependencies -DoutputDirectory="$folder" || exit 1
+  cp "$pom" "$folder/installed-pom.xml"
+}
