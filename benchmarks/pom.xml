@@ -107,6 +107,10 @@
       </dependencyManagement>
       <dependencies>
         <dependency>
+          <groupId>io.actormesh</groupId>
+          <artifactId>actormesh-grpc</artifactId>
+        </dependency>
+        <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-netty-shaded</artifactId>
           <version>${grpc.version}</version>

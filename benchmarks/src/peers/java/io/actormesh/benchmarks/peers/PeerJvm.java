@@ -22,19 +22,25 @@ public final class PeerJvm {
   /** The prefix of output lines that are replies to the parent process. */
   static final String REPLY_PREFIX = "> ";
 
+  /** The prefix of a contender's name that denotes a {@link GrpcServer} instead of a {@link Peer}. */
+  static final String GRPC_PREFIX = "grpc:";
+
   private PeerJvm() {}
 
   public static void main(String[] arguments) throws Exception {
-    Peer peer = Peer.valueOf(arguments[1]);
+    Peer.Transport transport =
+        arguments[1].startsWith(GRPC_PREFIX)
+            ? GrpcServer.valueOf(arguments[1].substring(GRPC_PREFIX.length()))
+            : Peer.valueOf(arguments[1]).transport();
     List<Integer> ports = Arrays.stream(arguments[2].split(",", -1)).map(Integer::valueOf).toList();
     if (arguments[0].equals("serve")) {
-      reply(Integer.toString(peer.transport().serve(ports.get(0))));
+      reply(Integer.toString(transport.serve(ports.get(0))));
       executeCommands(
           number ->
               CompletableFuture.failedFuture(
                   new IllegalStateException("A server JVM cannot send calls")));
     } else {
-      IntFunction<CompletionStage<Echo.Said>> calls = peer.transport().calls(ports);
+      IntFunction<CompletionStage<Echo.Said>> calls = transport.calls(ports);
       reply("ready");
       executeCommands(calls);
     }
