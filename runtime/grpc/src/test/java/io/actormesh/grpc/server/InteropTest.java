@@ -1,0 +1,32 @@
+package io.actormesh.grpc.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.actormesh.test.GrpcInterop;
+import io.actormesh.testkit.MeshCluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("extended")
+class InteropTest {
+
+  @Test
+  void passesTheOfficialInteropCases() throws Exception {
+    assumeTrue(GrpcInterop.isInstalled(), "gRPC's interop client is not installed");
+    List<String> cases = new ArrayList<>(GrpcInterop.CASES);
+    cases.addAll(GrpcInterop.PROBING_CASES);
+    String config = InteropService.ENABLED + " = on, actormesh.ingress.max-body = 16 MiB";
+    try (MeshCluster mesh = MeshCluster.builder().nodes(1).config(config).start()) {
+      Map<String, String> results =
+          GrpcInterop.runClient(
+              mesh.node(0).httpPort().orElseThrow(), cases, Path.of("target", "interop.log"));
+      assertThat(results)
+          .allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
+    }
+  }
+}
