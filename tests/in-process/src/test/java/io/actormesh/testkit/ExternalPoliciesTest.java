@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +55,7 @@ class ExternalPoliciesTest {
     config.append(
         """
         actormesh.node.faults = on
+        actormesh.admin.tap-bodies = on
         actormesh.external {
           checked.health-check = "/health"
           connected { health-check = tcp, endpoints = [%s, { address = "127.0.0.1:%d" }] }
@@ -62,6 +64,7 @@ class ExternalPoliciesTest {
         }
         actormesh.services {
           checked.health { interval = 100 ms, unhealthy-threshold = 2 }
+          shown.throttle.queue = 5
           ejected.balance.algorithm = round-robin
           retried { retry.failures = on, ejection.enabled = off }
         }
@@ -162,7 +165,7 @@ class ExternalPoliciesTest {
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(1))
         .ignoreExceptions()
-        .until(() -> failure(get("throttled")).getMessage().contains("(external.overload)"));
+        .until(() -> failure(get("throttled")).detail().message().contains("(external.overload)"));
   }
 
   @Test
@@ -218,7 +221,39 @@ class ExternalPoliciesTest {
         .untilAsserted(
             () -> assertThat(admin("/mesh/v1/graph")).contains("instance:shown@127.0.0.1:"));
     assertThat(admin("/mesh/v1/check"))
-        .contains("service undiscovered", "Failed to set up the external service misconfigured");
+        .contains(
+            "service undiscovered",
+            "throttle.queue has no effect",
+            "Failed to set up the external service misconfigured");
+  }
+
+  @Test
+  void tapShowsCallsWithoutQuery() throws Exception {
+    URI uri =
+        URI.create(
+            "http://127.0.0.1:"
+                + mesh.node(0).adminPort()
+                + "/mesh/v1/tap?service=shown&bodies=true");
+    try (Stream<String> lines =
+        HttpClient.newHttpClient()
+            .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofLines())
+            .body()) {
+      var tapped =
+          CompletableFuture.supplyAsync(
+              () -> lines.filter(line -> line.contains("shown")).findFirst(),
+              task -> new Thread(task).start());
+
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  join(mesh.external("shown").send("/tapped?key=secret", HttpRequest.Builder::GET))
+                              .status()
+                          == 200
+                      && tapped.isDone());
+
+      assertThat(tapped.join().orElseThrow()).contains("GET", "/tapped").doesNotContain("secret");
+    }
   }
 
   private static CompletableFuture<ExternalReply> get(String service) {

@@ -7,6 +7,7 @@ import io.actormesh.router.traffic.Groups;
 import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.router.traffic.Selector;
 import io.actormesh.router.traffic.TrafficRule;
+import io.actormesh.runtime.policy.HostOnlySettings;
 import io.actormesh.runtime.policy.Prospect;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ final class PolicyWarnings {
             UnreachableRuleWarnings.of(policy),
             prospect.external() ? Stream.<String>empty() : emptyGroupWarnings(policy),
             new UnknownCallerWarnings(mesh, groups).of(policy),
+            HostOnlySettings.warnings(prospect),
             ejectionWarnings(policy),
             prospect.external() ? Stream.<String>empty() : idempotencyWarnings(prospect))
         .flatMap(warnings -> warnings)

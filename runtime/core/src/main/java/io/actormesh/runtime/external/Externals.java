@@ -7,6 +7,7 @@ import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.link.http.UpstreamTls;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ExternalDefaults;
+import io.actormesh.runtime.policy.HostOnlySettings;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,9 @@ public final class Externals implements AutoCloseable {
     List<String> warnings = new ArrayList<>(startFailures.values());
     for (Service service : services.values()) {
       service.discovery().warning().ifPresent(warnings::add);
+      String name = service.settings().service();
+      HostOnlySettings.warnings(environment.policies().present(name))
+          .forEach(warning -> warnings.add("In the policy of " + name + ", " + warning + "."));
       if (service.tls() != null) {
         warnings.addAll(service.tls().warnings());
       }
