@@ -294,6 +294,7 @@ public record NodeSettings(
    * @param api the settings of the OpenAPI document and the documentation page
    * @param tls the TLS settings, or empty for cleartext HTTP
    * @param http the options for interpreting requests and writing responses
+   * @param proxy the routes to external services
    */
   public record Ingress(
       OptionalInt port,
@@ -315,12 +316,14 @@ public record NodeSettings(
       IngressSecurity security,
       IngressApi api,
       Optional<IngressTls> tls,
-      HttpOptions http) {
+      HttpOptions http,
+      List<ProxyRouteSettings> proxy) {
 
     private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     public Ingress {
       baggage = Set.copyOf(baggage);
+      proxy = List.copyOf(proxy);
     }
 
     /**

@@ -262,7 +262,8 @@ final class NodeSettingsReader {
         IngressSecurityReader.read(ingress, environment, profile == NodeSettings.Profile.PROD),
         ingressApi(ingress.section("openapi"), ingress.section("docs")),
         certificates.ingress(),
-        HttpOptions.read(ingress, profile == NodeSettings.Profile.PROD));
+        HttpOptions.read(ingress, profile == NodeSettings.Profile.PROD),
+        ProxyRouteSettings.readAll(ingress, root.section("external").names()));
   }
 
   private static NodeSettings.IngressApi ingressApi(StrictConfig openapi, StrictConfig docs) {

@@ -56,7 +56,11 @@ final class ClientExchange implements Exchange {
 
   /** Returns whether the request can be sent again even if the server may have processed it. */
   boolean isRepeatable() {
-    return request.idempotent() && request.stream() == null && !resent;
+    return request.idempotent() && isReplayable() && !resent;
+  }
+
+  private boolean isReplayable() {
+    return request.stream() == null || request.stream().isReplayable();
   }
 
   /** Binds the exchange to a connection or stream, before the head of the request is written. */
@@ -84,15 +88,18 @@ final class ClientExchange implements Exchange {
   }
 
   /**
-   * Sends the request on another connection or stream. Returns false if it has a streamed body or
+   * Sends the request on another connection or stream. Returns false if its body cannot be replayed or it
    * has already been resent.
    */
   boolean tryResend(boolean mayHaveStarted) {
-    if (resent || ended || request.stream() != null) {
+    if (resent || ended || !isReplayable()) {
       return false;
     }
     resent = true;
     startedBefore = mayHaveStarted;
+    if (pump != null) {
+      pump.stop();
+    }
     attached = false;
     wire = null;
     enqueue(() -> pool.dispatch(this));

@@ -147,7 +147,7 @@ final class ConnectionPool {
       long now = upstream.nowNanos();
       if (next.isAvailable()
           && !next.isExpired(now)
-          && (exchange.isRepeatable() || next.idleNanos(now) < SAFE_IDLE_NANOS)) {
+          && ((exchange.isRepeatable() && exchange.request().stream() == null) || next.idleNanos(now) < SAFE_IDLE_NANOS)) {
         return next;
       }
       next.retire();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import java.util.ArrayList;
@@ -24,7 +25,12 @@ public final class AccessRules {
           .anyMatch(
               pattern ->
                   pattern.matches(request.method(), request.path())
-                      || (!allow && pattern.matches(request.method(), request.normalizedPath())));
+                      || (!allow && matchesNormalized(pattern, request)));
+    }
+
+    private static boolean matchesNormalized(RoutePattern pattern, GuardedRequest request) {
+      return pattern.matches(request.method(), request.normalizedPath())
+          || request.aliases().stream().anyMatch(path -> pattern.matches(request.method(), path));
     }
   }
 
@@ -116,6 +122,13 @@ public final class AccessRules {
             true,
             false,
             routes.stream().map(this::of).toList());
+  }
+
+  /** Returns the access rules for a request that is proxied to an external service. */
+  public RouteAccess ofProxied(HttpRequest request, String service, String operation) {
+    return rules.isEmpty()
+        ? new RouteAccess(List.of(), allowByDefault, authenticationRequired)
+        : of(GuardedRequest.ofProxied(request), service, operation);
   }
 
   private RouteAccess matching(Predicate<Rule> applies) {

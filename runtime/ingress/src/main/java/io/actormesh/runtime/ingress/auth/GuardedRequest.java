@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.auth;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -13,8 +16,33 @@ import org.apache.pekko.http.scaladsl.model.Uri;
  * @param normalizedPath the fully decoded path without empty segments and dot segments. A route may
  *     treat several paths as this one: for example, {@code getFromDirectory} ignores repeated
  *     slashes
+ * @param aliases further paths that the server of a proxied request may treat as this one
  */
-public record GuardedRequest(String method, String path, String normalizedPath) {
+public record GuardedRequest(
+    String method, String path, String normalizedPath, List<String> aliases) {
+
+  private static final Pattern PARAMETERS = Pattern.compile(";[^/]*");
+
+  public GuardedRequest(String method, String path, String normalizedPath) {
+    this(method, path, normalizedPath, List.of());
+  }
+
+  /**
+   * Returns the attributes of a request that is forwarded to another server. Depending on its
+   * framework, that server ignores path parameters, the case of letters or a trailing slash, or
+   * treats a backslash as a slash.
+   */
+  public static GuardedRequest ofProxied(HttpRequest request) {
+    GuardedRequest plain = of(request);
+    String bare =
+        normalize(PARAMETERS.matcher(plain.normalizedPath.replace('\\', '/')).replaceAll(""));
+    String lowercase = bare.toLowerCase(Locale.ROOT);
+    return new GuardedRequest(
+        plain.method,
+        plain.path,
+        plain.normalizedPath,
+        List.of(bare, bare + '/', lowercase, lowercase + '/'));
+  }
 
   public static GuardedRequest of(HttpRequest request) {
     StringBuilder path = new StringBuilder();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.connection;
 
+import java.util.Map;
 import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,8 @@ public final class RequestClient {
 
   private final ScheduledExecutorService loop;
   private boolean grpc;
+  private String target = "";
+  private List<Map.Entry<String, String>> trailers = List.of();
   private @Nullable Publisher<ByteString> body;
 
   public RequestClient(BufferAccount buffers, ScheduledExecutorService loop) {
@@ -60,6 +63,24 @@ public final class RequestClient {
    */
   public @Nullable Publisher<ByteString> body() {
     return body;
+  }
+
+  /** Returns the path and query exactly as the client sent them. */
+  public String target() {
+    return target;
+  }
+
+  public void setTarget(String rawTarget) {
+    target = rawTarget;
+  }
+
+  /** Returns the request's trailers, which are known once its body has ended. */
+  public List<Map.Entry<String, String>> trailers() {
+    return trailers;
+  }
+
+  public void setTrailers(List<Map.Entry<String, String>> fields) {
+    trailers = fields;
   }
 
   public void setBody(@Nullable Publisher<ByteString> publisher) {

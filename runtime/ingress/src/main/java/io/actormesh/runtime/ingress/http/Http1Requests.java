@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
+import java.util.List;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -91,6 +93,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   /** The request that is being read, or null once it has been dispatched. */
   private @Nullable HttpRequest head;
 
+  private List<Map.Entry<String, String>> trailers = List.of();
   private @Nullable BodyReader body;
   private @Nullable ResponseWriter writer;
 
@@ -215,6 +218,10 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     if (content instanceof LastHttpContent last) {
       if (!last.trailingHeaders().isEmpty()) {
         countHead(connection.context().maxHeadBytes());
+        trailers = last.trailingHeaders().entries();
+        if (writer != null) {
+          writer.requestClient().setTrailers(trailers);
+        }
       }
       state = State.RESPONSE;
       bodyReader.end();
@@ -250,6 +257,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     ResponseWriter response = newResponseWriter(request);
     String contentType = request.headers().get(HttpHeaderNames.CONTENT_TYPE);
     response.requestClient().setContentType(contentType);
+    response.requestClient().setTrailers(trailers);
     try {
       var entity =
           bodyReader.entity(
@@ -341,6 +349,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   void onResponseWritten(boolean last) {
     writer = null;
     body = null;
+    trailers = List.of();
     if (input != null) {
       input.close();
     }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -119,6 +121,16 @@ final class Http1Response implements ResponseOutput {
   @Override
   public void finish() {
     completeAfter(ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+  }
+
+  /** Completes a streamed body. Netty omits the trailers unless the body is chunked. */
+  @Override
+  public void finish(ResponseTrailers trailers) {
+    LastHttpContent end = new DefaultLastHttpContent();
+    for (HttpHeader field : trailers.get()) {
+      end.trailingHeaders().add(field.name(), field.value());
+    }
+    completeAfter(ctx.writeAndFlush(end));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import java.util.ArrayList;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
@@ -100,6 +101,16 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
       earlyBodyBytes += data.readableBytes();
     }
     body.add(data);
+  }
+
+  void onTrailers(Http2Headers trailers) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(trailers.size());
+    for (Map.Entry<CharSequence, CharSequence> field : trailers) {
+      fields.add(Map.entry(field.getKey().toString(), field.getValue().toString()));
+    }
+    memory.add(size(trailers));
+    writer.requestClient().setTrailers(fields);
+    onEndOfStream();
   }
 
   void onEndOfStream() {

@@ -243,8 +243,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
       if (exchange == null) {
         startRequest(id, headers, endOfStream);
       } else {
-        // A second HEADERS frame contains trailers, which are ignored.
-        exchange.onEndOfStream();
+        exchange.onTrailers(headers);
       }
     }
 

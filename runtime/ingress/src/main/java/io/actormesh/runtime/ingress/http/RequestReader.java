@@ -111,6 +111,7 @@ final class RequestReader {
       throw new RejectedRequestException(400, "the request must have exactly one Host header.");
     }
     Seq<HttpHeader> headers = headers(head.headers().iteratorCharSequence());
+    client.setTarget(head.uri());
     Uri target = uri(head.uri(), hostValues.isEmpty() ? "" : hostValues.get(0));
     return request(method, target, headers, entity, protocol, client);
   }
@@ -122,9 +123,10 @@ final class RequestReader {
     HttpMethod method = method(head.method().toString());
     joinCookies(head);
     CharSequence authority = head.authority() == null ? head.get("host") : head.authority();
+    client.setTarget(head.path().toString());
     return request(
         method,
-        uri(head.path().toString(), authority == null ? "" : authority.toString()),
+        uri(client.target(), authority == null ? "" : authority.toString()),
         headers(head.iterator()),
         entity,
         HttpProtocols.HTTP$div2$u002E0(),

@@ -1,0 +1,111 @@
+package io.actormesh.runtime.config;
+
+import org.jetbrains.annotations.ApiStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+/**
+ * An element of {@code actormesh.ingress.proxy}, which routes requests to an external service.
+ *
+ * @param key the configuration path of the route's prefix or gRPC service; used in messages
+ * @param prefix the path prefix without a trailing slash, so it is empty for all paths. For a gRPC
+ *     route, it is a slash followed by the name of the gRPC service
+ * @param grpc whether the route matches gRPC requests instead of other HTTP requests
+ * @param service the name of the external service
+ * @param stripPrefix whether the prefix is removed from the forwarded path
+ * @param preserveHost whether the client's {@code Host} header is forwarded
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ProxyRouteSettings(
+    String key, String prefix, boolean grpc, String service, boolean stripPrefix, boolean preserveHost) {
+
+  private static final String PREFIX = "prefix";
+  private static final String GRPC_SERVICE = "grpc-service";
+  private static final String STRIP_PREFIX = "strip-prefix";
+
+  private static final TextRule PATH_PREFIX =
+      TextRule.of(
+          "a path such as /billing or /, with letters, digits, '.', '_', '~' and '-', and without"
+              + " wildcards or dot segments",
+          "(?=/.{0,255}$)(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~-]+)*/?");
+  private static final TextRule GRPC_NAME =
+      TextRule.of(
+          "the full name of a gRPC service, such as shop.v1.Cart",
+          "(?=.{1,256}$)[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)*");
+
+  /** Returns the route's name in metrics and logs, such as {@code /billing/*}. */
+  public String label() {
+    return prefix + "/*";
+  }
+
+  /**
+   * Reads the routes from the {@code ingress} section.
+   *
+   * @param services the names of the sections in {@code actormesh.external}
+   */
+  static List<ProxyRouteSettings> readAll(StrictConfig ingress, Set<String> services) {
+    Set<String> declared = new TreeSet<>(services);
+    declared.remove("default");
+    List<ProxyRouteSettings> routes = new ArrayList<>();
+    for (StrictConfig section : ingress.sections("proxy")) {
+      ProxyRouteSettings route = read(section, declared);
+      String key = route.grpc ? GRPC_SERVICE : PREFIX;
+      if (section.isValid(key)) {
+        routes.stream()
+            .filter(earlier -> earlier.grpc == route.grpc && earlier.prefix.equals(route.prefix))
+            .findFirst()
+            .ifPresent(
+                earlier ->
+                    section.reject(
+                        key,
+                        "the route duplicates " + earlier.key,
+                        "Remove one of the two routes"));
+        routes.add(route);
+      }
+    }
+    return routes;
+  }
+
+  private static ProxyRouteSettings read(StrictConfig route, Set<String> services) {
+    List.of(PREFIX, GRPC_SERVICE, STRIP_PREFIX, "preserve-host").forEach(route::declare);
+    boolean grpc = !route.has(PREFIX) && route.has(GRPC_SERVICE);
+    String prefix = "";
+    if (route.has(PREFIX) == route.has(GRPC_SERVICE)) {
+      route.reject(
+          PREFIX,
+          "a proxy route requires exactly one of prefix and grpc-service",
+          "Set either prefix or grpc-service");
+    } else {
+      prefix =
+          grpc
+              ? '/' + route.string(GRPC_SERVICE, GRPC_NAME)
+              : route.string(PREFIX, PATH_PREFIX).replaceFirst("/$", "");
+    }
+    boolean strip = route.has(STRIP_PREFIX) && route.flag(STRIP_PREFIX);
+    if (strip && grpc) {
+      route.reject(STRIP_PREFIX, "the path of a gRPC call cannot be changed", "Remove it");
+    }
+    return new ProxyRouteSettings(
+        route.path(grpc ? GRPC_SERVICE : PREFIX),
+        prefix,
+        grpc,
+        service(route, services),
+        strip,
+        route.has("preserve-host") && route.flag("preserve-host"));
+  }
+
+  private static String service(StrictConfig route, Set<String> services) {
+    String service = route.string("service", TextRule.NAME);
+    if (route.isValid("service") && !services.contains(service)) {
+      route.reject(
+          "service",
+          "the external service '" + service + "' is not declared",
+          NearestKey.of(service, services)
+              .map(name -> "Did you mean " + name + "?")
+              .orElse("Add the section actormesh.external." + ConfigSection.quoted(service)));
+    }
+    return service;
+  }
+}
