@@ -110,6 +110,7 @@ class ArchitectureTest {
               "io.actormesh.runtime.ingress.connection..",
               "io.actormesh.runtime.ingress.cluster..",
               "io.actormesh.runtime.remote..",
+              "io.actormesh.runtime.ingress.proxy..",
               "io.actormesh.runtime.node..")
           .should()
           .dependOnClassesThat()

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
@@ -106,6 +107,16 @@ public record CallOptions(
    */
   public static final CallOptions DEFAULT =
       new CallOptions(null, null, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
+
+  /**
+   * Returns a copy of these options with the given deadline.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public CallOptions withDeadline(Duration newDeadline) {
+    return new CallOptions(newDeadline, priority, caller, trace, identity, flow, route, baggage, session, inline, report, messageBytes, entityKey);
+  }
 
   /** Returns a copy of these options with the given entity key. */
   public CallOptions withEntityKey(String key) {

@@ -147,6 +147,11 @@ public final class Clients implements AutoCloseable {
    */
   public Priority priority(String service, String operation, CallOptions options) {
     ServicePolicy policy = environment.routing().policies().of(service).current();
+    return priority(policy, operation, options, environment);
+  }
+
+  static Priority priority(
+      ServicePolicy policy, String operation, CallOptions options, ClientEnvironment environment) {
     Priority rulePriority =
         policy
             .traffic()

@@ -2,6 +2,9 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.limit.RemainingQuota;
+import org.jetbrains.annotations.ApiStatus;
+import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
 import io.actormesh.runtime.client.layer.CallPath;
@@ -202,6 +205,16 @@ public final class ExternalCalls {
    */
   public @Nullable CallerBytes byteLimiter(int flow) {
     return bulkhead.limits().byteLimiter(flow);
+  }
+
+  /** Returns a caller's remaining quota, or null if the service has no per-caller rate limit. */
+  public @Nullable RemainingQuota remainingQuota(int flow) {
+    return bulkhead.limits().remainingQuota(flow, environment.node().ticker().nowNanos());
+  }
+
+  /** Returns the priority that a request would have; see {@link Clients#priority}. */
+  public Priority priority(String operation, CallOptions options) {
+    return Clients.priority(policy(), operation, options, environment);
   }
 
   ServiceBulkhead bulkhead() {

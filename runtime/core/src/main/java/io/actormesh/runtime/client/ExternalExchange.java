@@ -43,7 +43,8 @@ public final class ExternalExchange {
 
   /** Returns whether a body that cannot be replayed has been read. */
   boolean isBodyConsumed() {
-    return bodyConsumed;
+    StreamedBody body = request.http().stream();
+    return bodyConsumed && !(body != null && body.isReplayable());
   }
 
   /** Returns whether the request can be sent again and the response is complete. */
@@ -69,6 +70,11 @@ public final class ExternalExchange {
       public void subscribe(Subscriber<? super ByteString> subscriber) {
         bodyConsumed = request.recreate() == null;
         body.subscribe(subscriber);
+      }
+
+      @Override
+      public boolean isReplayable() {
+        return body.isReplayable();
       }
 
       @Override

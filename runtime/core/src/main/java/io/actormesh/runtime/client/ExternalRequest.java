@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation the name in policies and metrics: the HTTP method, or the gRPC method without
  *     its service
  * @param http the request. It is retried after it may have started only if it or the policy is
- *     idempotent, and a streamed body is sent at most once
+ *     idempotent, and a streamed body is sent again only if it is replayable
  * @param proxied whether the ingress forwards the request. Such a request is exempt from adaptive
  *     throttling, because the service's rejections of one client must not affect other clients
  * @param grpcTimeout whether each attempt sends the remaining time as {@code grpc-timeout}

@@ -47,7 +47,7 @@ public final class AttachedRequest {
     this.timeout = context.headerParser.timeout(exchange);
     this.priority = context.headerParser.priority(exchange.head.priority());
     String service = route.service();
-    CallGateway gateway = context.wiring().gateway();
+    CallGateway gateway = route.gateway(context.wiring().gateway());
     if (!service.isEmpty()) {
       ClientByteLimit.check(exchange, service, priority, gateway);
     }
@@ -106,7 +106,7 @@ public final class AttachedRequest {
     IngressWiring wiring = context.wiring();
     if (exchange.session == null) {
       exchange.session =
-          HttpSession.of(http(), wiring.sessions().apply(route.service()), wiring.random());
+          HttpSession.of(http(), route.session(wiring), wiring.random());
     }
     Duration left = exchange.remainingTime(timeout, wiring.ticker().nowNanos());
     Duration max = context.settings().requests().maxDeadline();

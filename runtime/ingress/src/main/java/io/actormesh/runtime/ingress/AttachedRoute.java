@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.policy.SessionPolicy;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
@@ -30,6 +31,19 @@ public interface AttachedRoute {
   /** Returns the name of the operation that the route calls, or an empty string. */
   default String operation() {
     return "";
+  }
+
+  /**
+   * Returns the source of the service's limits and priorities. An external service has its own,
+   * because it may share its name with a service of the mesh.
+   */
+  default CallGateway gateway(CallGateway node) {
+    return node;
+  }
+
+  /** Returns the sticky session policy of the service. */
+  default SessionPolicy session(IngressWiring wiring) {
+    return wiring.sessions().apply(service());
   }
 
   /** Returns whether a client may repeat the request even if it has started. */

@@ -40,7 +40,7 @@ public final class ClientAddresses {
   }
 
   /** Returns whether the connected peer is a trusted proxy. */
-  boolean isFromTrustedProxy(HttpRequest request) {
+  public boolean isFromTrustedProxy(HttpRequest request) {
     return request
         .getAttribute(AttributeKeys.remoteAddress)
         .flatMap(RemoteAddress::getAddress)

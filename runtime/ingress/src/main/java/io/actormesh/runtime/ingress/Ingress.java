@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.http.IngressTls;
@@ -276,10 +277,19 @@ public final class Ingress {
       IngressSecurity security,
       Collection<? extends ExposedService<?>> services,
       boolean applicationRoutes) {
+    return check(security, services, applicationRoutes, List.of());
+  }
+
+  /** Validates the security settings of a node that also has proxy routes. */
+  public static List<Finding> check(
+      IngressSecurity security,
+      Collection<? extends ExposedService<?>> services,
+      boolean applicationRoutes,
+      List<ProxyRouteSettings> proxied) {
     List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
     List<GuardedRoute> routes = new ArrayList<>();
     services.forEach(service -> service.routes().forEach(route -> routes.add(route.guarded())));
-    findings.addAll(new AccessRules(security).findings(routes, applicationRoutes));
+    findings.addAll(new AccessRules(security).findings(routes, applicationRoutes, proxied));
     return findings;
   }
 

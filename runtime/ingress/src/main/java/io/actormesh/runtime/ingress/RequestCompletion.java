@@ -309,7 +309,8 @@ public final class RequestCompletion {
   private void addRateLimitHeaders(RequestExchange exchange, List<HttpHeader> headers) {
     String service = exchange.service();
     if (!service.isEmpty()) {
-      RemainingQuota quota = gateway.remainingQuota(service, exchange.flow());
+      CallGateway limits = exchange.attached == null ? gateway : exchange.attached.gateway(gateway);
+      RemainingQuota quota = limits.remainingQuota(service, exchange.flow());
       if (quota != null) {
         RateLimitFields.add(headers, service, quota);
       }

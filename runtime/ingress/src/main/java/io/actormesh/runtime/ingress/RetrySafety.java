@@ -40,7 +40,7 @@ final class RetrySafety {
     }
     boolean retried =
         RetryStatuses.invitesRetry(problem.status())
-            || (RetryStatuses.isRetried(problem.status()) && isInScope(route.service()));
+            || (RetryStatuses.isRetried(problem.status()) && isInScope(route.gateway(gateway), route.service()));
     return retried ? problem.withUnknownOutcome() : problem;
   }
 
@@ -49,13 +49,13 @@ final class RetrySafety {
    * never included, because clients and proxies may retry a GET request regardless of its status.
    */
   private boolean isInScope(Route<?> route) {
-    return route.method() != RouteMethod.GET && isInScope(route.contract().name());
+    return route.method() != RouteMethod.GET && isInScope(gateway, route.contract().name());
   }
 
-  private boolean isInScope(String service) {
+  private boolean isInScope(CallGateway services, String service) {
     return switch (scope) {
       case ALL -> true;
-      case STATEFUL -> gateway.isStateful(service);
+      case STATEFUL -> services.isStateful(service);
       case NONE -> false;
     };
   }

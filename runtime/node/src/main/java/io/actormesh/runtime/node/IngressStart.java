@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.ingress.IngressExtension;
+import io.actormesh.runtime.ingress.proxy.ProxyExtension;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -50,12 +52,14 @@ final class IngressStart {
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.ticker()));
     Optional<ClusterIngress> clusters = clusterIngress(node);
+    List<IngressExtension> extensions = new ArrayList<>(clusters.stream().toList());
+    extensions.add(new ProxyExtension(plan.settings().ingress().proxy(), node.externals()::calls));
     return Ingress.start(
             node.system(),
             settings(plan),
             plan.exposed(),
             NodeRouteContext.createRoutes(node),
-            clusters.stream().toList(),
+            extensions,
             wiring)
         .thenApply(
             ingress -> {

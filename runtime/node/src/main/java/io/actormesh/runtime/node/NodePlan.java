@@ -116,8 +116,9 @@ public record NodePlan(
       for (ExposedService<?> exposedService : exposed) {
         ExposureFindings.check(exposedService, declared, findings);
       }
-      findings.addAll(Ingress.check(settings.ingress().security(), exposed, !httpRoutes.isEmpty()));
+      findings.addAll(Ingress.check(settings.ingress().security(), exposed, !httpRoutes.isEmpty(), settings.ingress().proxy()));
     }
+    ProxyFindings.check(settings.ingress(), !httpRoutes.isEmpty(), findings);
     if (!httpRoutes.isEmpty()) {
       HttpRoutesFindings.check(settings, application, findings);
     }
@@ -130,7 +131,7 @@ public record NodePlan(
         settings,
         application,
         names(declared),
-        !exposed.isEmpty() || !httpRoutes.isEmpty(),
+        !exposed.isEmpty() || !httpRoutes.isEmpty() || !settings.ingress().proxy().isEmpty(),
         InstantSource.system(),
         findings);
     List<Hosting<?>> hostings =

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
@@ -62,10 +63,16 @@ public final class AccessRules {
    *     any path pattern may match them
    */
   public List<Finding> findings(Collection<GuardedRoute> routes, boolean applicationRoutes) {
+    return findings(routes, applicationRoutes, List.of());
+  }
+
+  /** Returns the findings for a node that also has proxy routes. */
+  public List<Finding> findings(
+      Collection<GuardedRoute> routes, boolean applicationRoutes, List<ProxyRouteSettings> proxied) {
     List<Finding> findings = new ArrayList<>();
     for (Rule rule : rules) {
       for (RoutePattern pattern : rule.routes()) {
-        boolean unverifiable = applicationRoutes && pattern.mayMatchRequests();
+        boolean unverifiable = (applicationRoutes && pattern.mayMatchRequests()) || proxied.stream().anyMatch(pattern::mayMatch);
         if (!unverifiable && routes.stream().noneMatch(pattern::matches)) {
           findings.add(
               Finding.error(
@@ -128,7 +135,20 @@ public final class AccessRules {
   public RouteAccess ofProxied(HttpRequest request, String service, String operation) {
     return rules.isEmpty()
         ? new RouteAccess(List.of(), allowByDefault, authenticationRequired)
-        : of(GuardedRequest.ofProxied(request), service, operation);
+        : ofProxied(GuardedRequest.ofProxied(request), service, operation);
+  }
+
+  /** The operation of an HTTP request is its method, and a rule for GET also covers HEAD. */
+  private RouteAccess ofProxied(GuardedRequest request, String service, String operation) {
+    String implied = request.method().equals("HEAD") ? "GET" : operation;
+    return matching(
+        rule ->
+            rule.appliesTo(request)
+                || rule.routes().stream()
+                    .anyMatch(
+                        pattern ->
+                            pattern.matchesOperation(service, operation)
+                                || pattern.matchesOperation(service, implied)));
   }
 
   private RouteAccess matching(Predicate<Rule> applies) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -55,6 +56,23 @@ record RoutePattern(String text, Pattern method, Pattern target, PathGlob path, 
     String pathText = text.substring(text.indexOf(' ') + 1).strip();
     return (pathText.startsWith("/") || pathText.startsWith("*"))
         && METHODS.stream().anyMatch(name -> method.matcher(name).matches());
+  }
+
+  /** Returns whether this pattern can match a request of a proxy route. */
+  boolean mayMatch(ProxyRouteSettings route) {
+    if (!byPath) {
+      int slash = text.indexOf('/');
+      return route.grpc()
+          ? glob(slash < 0 ? text : text.substring(0, slash)).matcher(route.service()).matches()
+              && (slash > 0 || text.endsWith("*"))
+          : METHODS.stream().anyMatch(name -> matchesOperation(route.service(), name));
+    }
+    String pathText = text.substring(text.indexOf(' ') + 1).strip();
+    String literal = pathText.split("[*{]", 2)[0];
+    boolean overlaps =
+        (literal + '/').startsWith(route.prefix() + '/')
+            || (literal.length() < pathText.length() && route.prefix().startsWith(literal));
+    return overlaps && mayMatchRequests();
   }
 
   /** Returns whether the pattern has only wildcards for both the service and the operation. */

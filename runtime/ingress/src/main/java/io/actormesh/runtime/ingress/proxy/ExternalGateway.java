@@ -1,0 +1,43 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import io.actormesh.runtime.ingress.CallGateway;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.limit.CallerBytes;
+import java.util.concurrent.CompletionStage;
+import io.actormesh.runtime.client.ExternalCalls;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.limit.RemainingQuota;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.Operation;
+
+/** Provides the ingress with the limits and priorities of one external service. */
+record ExternalGateway(ExternalCalls calls) implements CallGateway {
+
+  @Override
+  public <C> CompletionStage<Object> call(
+      ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
+    throw new UnsupportedOperationException("An external service has no contract");
+  }
+
+  /** Returns true, because the mesh cannot know that an external service has no state. */
+  @Override
+  public boolean isStateful(String service) {
+    return true;
+  }
+
+  @Override
+  public Priority priority(String service, String operation, CallOptions options) {
+    return calls.priority(operation, options);
+  }
+
+  @Override
+  public @Nullable RemainingQuota remainingQuota(String service, int flow) {
+    return calls.remainingQuota(flow);
+  }
+
+  @Override
+  public @Nullable CallerBytes callerBytes(String service, int flow) {
+    return calls.byteLimiter(flow);
+  }
+}

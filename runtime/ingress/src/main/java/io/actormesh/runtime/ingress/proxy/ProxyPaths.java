@@ -1,0 +1,94 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+/**
+ * Computes the target of a proxied request. The path keeps the client's encoding, because
+ * signatures and routers may depend on it. A path is rejected if any server could find a dot
+ * segment in it, so it cannot leave the prefix or the path that the access rules have checked.
+ */
+final class ProxyPaths {
+
+  private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
+
+  /** A dot segment, also with a backslash as separator or followed by path parameters. */
+  private static final Pattern DOT_SEGMENT =
+      Pattern.compile("[/\\\\]\\.{1,2} *(?:[/\\\\;\\x00]|\\z)");
+
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+  private ProxyPaths() {}
+
+  /** Returns whether the path equals the prefix or continues it with another segment. */
+  static boolean hasPrefix(String path, String prefix) {
+    return path.startsWith(prefix)
+        && (path.length() == prefix.length()
+            ? !path.isEmpty()
+            : path.charAt(prefix.length()) == '/');
+  }
+
+  /**
+   * Returns the target to send to the service.
+   *
+   * @param target the path and query as the client sent them
+   * @param strip the prefix to remove, or an empty string
+   * @throws InvalidRequestException if the path is ambiguous
+   */
+  static String forward(String target, String strip) {
+    int query = target.indexOf('?');
+    int pathEnd = query < 0 ? target.length() : query;
+    checkPath(target.substring(0, pathEnd));
+    // Segments are counted, because the client may have percent-encoded the prefix.
+    int start = 0;
+    for (int i = strip.indexOf('/'); i >= 0; i = strip.indexOf('/', i + 1)) {
+      int next = target.indexOf('/', start + 1);
+      start = next < 0 || next > pathEnd ? pathEnd : next;
+    }
+    return escape(start == pathEnd ? '/' + target.substring(start) : target.substring(start), "");
+  }
+
+  private static void checkPath(String path) {
+    if (path.indexOf('%') < 0 && path.indexOf('.') < 0) {
+      return;
+    }
+    String decoded = decode(path);
+    // Some servers decode a path twice.
+    if (decoded.indexOf(0) >= 0 || DOT_SEGMENT.matcher(decode(decoded)).find()) {
+      throw ProxyProblems.invalid(
+          "The path contains a dot segment (. or ..) or a NUL character, possibly percent-encoded."
+              + " Send the normalized path.");
+    }
+  }
+
+  private static String decode(String path) {
+    return path.indexOf('%') < 0
+        ? path
+        : ESCAPE
+            .matcher(path)
+            .replaceAll(
+                escape ->
+                    Matcher.quoteReplacement(
+                        Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
+  }
+
+  /**
+   * Percent-encodes all bytes other than visible ASCII characters.
+   *
+   * @param bytes a string with one character per byte
+   * @param reserved further characters to encode
+   */
+  static String escape(String bytes, String reserved) {
+    StringBuilder escaped = null;
+    for (int i = 0; i < bytes.length(); i++) {
+      char c = bytes.charAt(i);
+      if (c <= ' ' || c > '~' || reserved.indexOf(c) >= 0) {
+        escaped = escaped == null ? new StringBuilder().append(bytes, 0, i) : escaped;
+        escaped.append('%').append(HEX.toHexDigits((byte) c));
+      } else if (escaped != null) {
+        escaped.append(c);
+      }
+    }
+    return escaped == null ? bytes : escaped.toString();
+  }
+}

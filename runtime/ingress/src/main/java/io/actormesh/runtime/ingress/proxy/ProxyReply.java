@@ -1,0 +1,221 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import io.actormesh.runtime.ingress.AttachedRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import io.netty.util.concurrent.EventExecutor;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.grpc.GrpcHeaders;
+import io.actormesh.runtime.ingress.problem.GrpcResponses;
+import io.actormesh.runtime.grpc.GrpcStatus;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.link.http.ResponseStream;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import io.actormesh.runtime.link.http.UpstreamResponse;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Responds to a proxied request exactly once, and releases its resources when it ends. The state is
+ * confined to the client's event loop.
+ */
+final class ProxyReply implements ResponseRelay.Listener {
+
+  private final ProxyRoute route;
+  private final AttachedRequest request;
+  private final String operation;
+  private final EventExecutor loop;
+  private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+  private @Nullable ProxyRequestBody requestBody;
+  private @Nullable CompletableFuture<UpstreamResponse> call;
+  private @Nullable OpenStream stream;
+  private @Nullable StreamTimeouts timeouts;
+  private @Nullable ResponseRelay relay;
+  private boolean ended;
+
+  ProxyReply(ProxyRoute route, AttachedRequest request, String operation, EventExecutor loop) {
+    this.route = route;
+    this.request = request;
+    this.operation = operation;
+    this.loop = loop;
+  }
+
+  CompletionStage<HttpResponse> response() {
+    return response;
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  void setRequestBody(ProxyRequestBody body) {
+    requestBody = body;
+  }
+
+  /** Counts the request as an open stream, unless it already is one. */
+  void openStream() {
+    if (stream != null) {
+      return;
+    }
+    stream = request.openStream();
+    stream.setAbortHandler(reason -> loop.execute(() -> abort(reason.end(), reason.problem())));
+    timeouts = new StreamTimeouts(route, loop, this::abort);
+    timeouts.watch(
+        () -> relay == null && requestBody != null && requestBody.isWaitingForClient(),
+        () -> relay != null && relay.isWaitingForClient());
+  }
+
+  /** Limits the time until the response headers arrive. */
+  void startDeadline(Duration deadline) {
+    if (timeouts != null && !ended) {
+      timeouts.addDeadline(deadline, deadline, () -> relay == null);
+    }
+  }
+
+  void await(CompletableFuture<UpstreamResponse> pending) {
+    call = pending;
+    var unused =
+        pending.whenComplete((result, failure) -> Loops.run(loop, () -> onResult(result, failure)));
+  }
+
+  private void onResult(@Nullable UpstreamResponse result, Throwable failure) {
+    if (result == null) {
+      fail(failure);
+      return;
+    }
+    ResponseStream body = result.stream();
+    if (body != null) {
+      startStreaming(result, body);
+    } else if (!ended) {
+      HttpResponse converted = route.responses.complete(result, request);
+      recordGrpcStatus(result.trailers());
+      if (stream == null) {
+        request.exchange.recordBytes(result.body().size());
+      } else {
+        stream.recordBytesSent(result.body().size());
+      }
+      HttpResponse recorded = request.respond(converted);
+      end(StreamEnd.COMPLETED);
+      response.complete(recorded);
+    }
+  }
+
+  private void startStreaming(UpstreamResponse result, ResponseStream body) {
+    try {
+      if (!ended) {
+        openStream();
+      }
+    } catch (InvalidRequestException limitReached) {
+      abort(StreamEnd.REFUSED, limitReached.problem());
+    }
+    if (ended || timeouts == null) {
+      body.cancel();
+      return;
+    }
+    if (requestBody != null) {
+      requestBody.stopReplay();
+    }
+    Duration timeout = request.timeout();
+    if (timeout != null && route.settings.grpc()) {
+      Duration left = timeout.minusNanos(route.ticker.nowNanos() - request.startedNanos());
+      timeouts.addDeadline(left, timeout, () -> true);
+    }
+    timeouts.onResponseChunk();
+    relay = new ResponseRelay(loop, body, this);
+    response.complete(request.respond(route.responses.streamed(result, relay)));
+  }
+
+  void onRequestChunk(int bytes) {
+    if (stream != null && timeouts != null) {
+      stream.recordElementReceived(bytes);
+      timeouts.onRequestChunk();
+    }
+  }
+
+  @Override
+  public void onResponseChunk(int bytes) {
+    if (stream != null && timeouts != null) {
+      stream.recordBytesSent(bytes);
+      stream.recordElementsSent(1);
+      timeouts.onResponseChunk();
+    }
+  }
+
+  @Override
+  public void onResponseEnd(HttpHeaders trailers) {
+    if (!ended && relay != null) {
+      recordGrpcStatus(trailers);
+      end(StreamEnd.COMPLETED);
+      relay.end(route.responses.fields(trailers));
+    }
+  }
+
+  @Override
+  public void onResponseFailure(Throwable cause) {
+    abort(StreamEnd.FAILED, ProblemDetails.of(FailureCode.ENDPOINT_LOST, "The service's response ended prematurely."));
+  }
+
+  @Override
+  public void onClientGone() {
+    if (!ended) {
+      abort(StreamEnd.CANCELLED, ProblemDetails.of(FailureCode.CANCELLED, "The client canceled the request."));
+    }
+  }
+
+  /** Ends the request with a problem, which never claims that a sent request has not started. */
+  void abort(StreamEnd outcome, ProblemDetails problem) {
+    if (ended) {
+      return;
+    }
+    Throwable failure = new InvalidRequestException(call == null ? problem : problem.afterCall());
+    if (relay == null) {
+      fail(failure, outcome);
+      return;
+    }
+    // A client that stops reading a stream is not an error, and needs no status.
+    ProblemDetails reported = outcome == StreamEnd.CANCELLED ? null : request.failStream(failure);
+    end(outcome);
+    relay.end(
+        reported != null && route.settings.grpc() && outcome != StreamEnd.STALLED
+            ? GrpcResponses.trailers(reported, route.isIdempotent(operation))
+            : null);
+  }
+
+  /** Responds with the failure of the call, or with a rejection that precedes the call. */
+  void fail(Throwable failure) {
+    fail(failure, StreamEnd.REFUSED);
+  }
+
+  private void fail(Throwable failure, StreamEnd outcome) {
+    if (!ended) {
+      HttpResponse problem = request.fail(failure);
+      end(outcome);
+      response.complete(problem);
+    }
+  }
+
+  private void recordGrpcStatus(HttpHeaders trailers) {
+    String status = route.settings.grpc() ? trailers.get(GrpcHeaders.STATUS) : null;
+    if (status != null) {
+      request.recordGrpcStatus(GrpcStatus.parse(status));
+    }
+  }
+
+  private void end(StreamEnd outcome) {
+    ended = true;
+    if (call != null && !call.isDone()) {
+      call.cancel(false);
+    }
+    if (requestBody != null) {
+      requestBody.close();
+    }
+    if (stream != null && timeouts != null) {
+      timeouts.cancel();
+      stream.end(outcome);
+    }
+  }
+}

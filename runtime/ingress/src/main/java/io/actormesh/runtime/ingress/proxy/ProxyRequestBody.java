@@ -1,0 +1,228 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import java.util.ArrayList;
+import org.apache.pekko.util.ByteString;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.link.http.StreamedBody;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+import java.util.function.Supplier;
+/**
+ * The body of a proxied request, which is read from the client as the service consumes it. Its
+ * first 64 KiB are retained, so that another attempt can send a short body again. The state is
+ * confined to the client's event loop.
+ */
+final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
+
+  private static final int MAX_REPLAY_BYTES = 64 * 1024;
+
+  /** The maximum number of retained chunks, each of which has an overhead of about 100 bytes. */
+  private static final int MAX_REPLAY_CHUNKS = 64;
+
+  /** The receiver of the body's events, on the client's event loop. */
+  interface Listener {
+
+    void onRequestChunk(int bytes);
+
+    void onRequestEnd();
+
+    void onRequestFailure(Throwable cause);
+  }
+
+  private final EventExecutor loop;
+  private final Listener listener;
+  private final Supplier<HttpHeaders> trailerSource;
+
+  /** The chunks that have not been delivered, preceded by the delivered ones while replayable. */
+  private final List<ByteString> chunks = new ArrayList<>(2);
+
+  private volatile boolean replayable = true;
+  private volatile HttpHeaders trailers = EmptyHttpHeaders.INSTANCE;
+  private @Nullable Subscription source;
+  private @Nullable Reader reader;
+  private long receivedBytes;
+  private boolean prefetching = true;
+  private boolean requested;
+  private boolean ended;
+  private boolean closed;
+
+  ProxyRequestBody(EventExecutor loop, Listener listener, Supplier<HttpHeaders> trailerSource) {
+    this.loop = loop;
+    this.listener = listener;
+    this.trailerSource = trailerSource;
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  /** Returns whether the body exceeds the size that is retained for another attempt. */
+  boolean isFull() {
+    return receivedBytes > MAX_REPLAY_BYTES || chunks.size() > MAX_REPLAY_CHUNKS;
+  }
+
+  /** Returns whether the service is ready for a chunk that the client has not sent yet. */
+  boolean isWaitingForClient() {
+    return requested && !ended;
+  }
+
+  /** Returns the bytes that have arrived, and from now on reads only on demand. */
+  ByteString endPrefetch() {
+    prefetching = false;
+    return chunks.stream().reduce(ByteString.emptyByteString(), ByteString::concat);
+  }
+
+  /** Releases the retained chunks once they have been delivered. */
+  void stopReplay() {
+    replayable = false;
+    if (reader != null) {
+      reader.dropDelivered();
+    }
+  }
+
+  /** Discards the rest of the body. */
+  void close() {
+    closed = true;
+    replayable = false;
+    reader = null;
+    chunks.clear();
+    if (source != null && !ended) {
+      source.cancel();
+    }
+  }
+
+  @Override
+  public boolean isReplayable() {
+    return replayable;
+  }
+
+  @Override
+  public HttpHeaders trailers() {
+    return trailers;
+  }
+
+  @Override
+  public void subscribe(Subscriber<? super ByteString> subscriber) {
+    Loops.run(
+        loop,
+        () -> {
+          Reader next = new Reader(subscriber);
+          if (replayable) {
+            reader = next;
+            subscriber.onSubscribe(next);
+          } else {
+            subscriber.onSubscribe(next);
+            subscriber.onError(new IllegalStateException("The request body cannot be sent again"));
+          }
+        });
+  }
+
+  @Override
+  public void onSubscribe(Subscription subscription) {
+    source = subscription;
+    if (closed) {
+      subscription.cancel();
+    } else {
+      requestChunk();
+    }
+  }
+
+  @Override
+  public void onNext(ByteString chunk) {
+    requested = false;
+    if (closed) {
+      return;
+    }
+    chunks.add(chunk);
+    receivedBytes += chunk.size();
+    listener.onRequestChunk(chunk.size());
+    if (prefetching && !isFull()) {
+      requestChunk();
+    } else if (reader != null) {
+      reader.deliver();
+    }
+  }
+
+  @Override
+  public void onComplete() {
+    ended = true;
+    trailers = trailerSource.get();
+    listener.onRequestEnd();
+    if (reader != null) {
+      reader.deliver();
+    }
+  }
+
+  @Override
+  public void onError(Throwable cause) {
+    listener.onRequestFailure(cause);
+  }
+
+  private void requestChunk() {
+    if (!requested && !ended && source != null) {
+      requested = true;
+      source.request(1);
+    }
+  }
+
+  /** The subscription of one attempt. */
+  private final class Reader implements Subscription {
+
+    private final Subscriber<? super ByteString> subscriber;
+    private int position;
+    private long demand;
+    private boolean delivering;
+
+    Reader(Subscriber<? super ByteString> subscriber) {
+      this.subscriber = subscriber;
+    }
+
+    @Override
+    public void request(long count) {
+      Loops.run(
+          loop,
+          () -> {
+            demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
+            deliver();
+          });
+    }
+
+    @Override
+    public void cancel() {
+      Loops.run(loop, () -> reader = equals(reader) ? null : reader);
+    }
+
+    void deliver() {
+      if (delivering) {
+        return;
+      }
+      delivering = true;
+      while (equals(reader) && demand > 0 && position < chunks.size()) {
+        ByteString chunk = chunks.get(position++);
+        demand--;
+        if (!replayable || isFull()) {
+          stopReplay();
+        }
+        subscriber.onNext(chunk);
+      }
+      delivering = false;
+      if (equals(reader) && position == chunks.size()) {
+        if (ended) {
+          reader = null;
+          subscriber.onComplete();
+        } else if (demand > 0) {
+          requestChunk();
+        }
+      }
+    }
+
+    void dropDelivered() {
+      chunks.subList(0, position).clear();
+      position = 0;
+    }
+  }
+}

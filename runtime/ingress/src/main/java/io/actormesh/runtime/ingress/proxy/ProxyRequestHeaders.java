@@ -1,0 +1,155 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import io.netty.util.AsciiString;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.ClientAddresses;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValidationUtil;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.net.InetAddress;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.IngressSettings;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.netty.util.NetUtil;
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.config.ProxyRouteSettings;
+import java.util.Set;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.Uri;
+
+/** Builds the headers and trailers of a proxied request. Immutable. */
+final class ProxyRequestHeaders {
+
+  private static final AsciiString IDENTITY = AsciiString.cached("mesh-identity");
+  private static final AsciiString REQUEST_ID = AsciiString.cached("x-request-id");
+  private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
+  private static final AsciiString FORWARDED_HOST = AsciiString.cached("x-forwarded-host");
+  private static final AsciiString FORWARDED_PROTO = AsciiString.cached("x-forwarded-proto");
+  private static final AsciiString FORWARDED_PREFIX = AsciiString.cached("x-forwarded-prefix");
+
+  private final ProxyRouteSettings route;
+  private final ClientAddresses proxies;
+  private final String scheme;
+
+  /** The lowercase name of the header with the ingress's API key, or an empty string. */
+  private final String apiKeyHeader;
+
+  ProxyRequestHeaders(ProxyRouteSettings route, IngressSettings ingress) {
+    IngressSecurity.ApiKeys keys = ingress.security().auth().apiKeys();
+    this.route = route;
+    this.proxies = new ClientAddresses(ingress.security().trustedProxies());
+    this.scheme = ingress.listener().tls().isPresent() ? "https" : "http";
+    this.apiKeyHeader = keys.configured() ? keys.header().toLowerCase(Locale.ROOT) : "";
+  }
+
+  /**
+   * Returns the headers to send. The call path adds the trace context.
+   *
+   * @param identity the authenticated client, or null
+   * @throws InvalidRequestException if a header has an illegal character
+   */
+  HttpHeaders headers(AttachedRequest request, @Nullable String identity) {
+    try {
+      HttpHeaders headers = clientHeaders(request.http());
+      addForwarding(headers, request);
+      headers.add(REQUEST_ID, request.exchange.head.requestId());
+      if (identity != null) {
+        headers.add(IDENTITY, ProxyPaths.escape(new String(identity.getBytes(UTF_8), ISO_8859_1), "%"));
+      }
+      String contentType = request.client().contentType();
+      if (contentType != null) {
+        headers.add(HttpHeaderNames.CONTENT_TYPE, contentType);
+      }
+      return headers;
+    } catch (IllegalArgumentException illegal) {
+      throw ProxyProblems.invalid("A request header contains an illegal character.");
+    }
+  }
+
+  /** Returns the trailers to send. Those that are illegal or reserved are dropped. */
+  HttpHeaders trailers(List<Map.Entry<String, String>> received) {
+    HttpHeaders trailers = new DefaultHttpHeaders();
+    for (Map.Entry<String, String> field : received) {
+      if (isForwarded(field.getKey().toLowerCase(Locale.ROOT), false)
+          && HttpHeaderValidationUtil.validateToken(field.getKey()) < 0
+          && HttpHeaderValidationUtil.validateValidHeaderValue(field.getValue()) < 0) {
+        trailers.add(field.getKey(), field.getValue());
+      }
+    }
+    return trailers;
+  }
+
+  private HttpHeaders clientHeaders(HttpRequest request) {
+    boolean trusted = proxies.isFromTrustedProxy(request);
+    HttpHeaders headers = new DefaultHttpHeaders();
+    Set<String> listed = Set.of();
+    boolean acceptsTrailers = route.grpc();
+    for (HttpHeader header : request.getHeaders()) {
+      String name = header.lowercaseName();
+      if (name.equals("connection")) {
+        listed = HopByHop.addListed(listed, header.value());
+      } else if (name.equals("te")) {
+        acceptsTrailers |= header.value().contains("trailers");
+      } else if (isForwarded(name, trusted)) {
+        headers.add(header.name(), header.value());
+      }
+    }
+    listed.forEach(headers::remove);
+    if (acceptsTrailers) {
+      headers.add(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
+    }
+    return headers;
+  }
+
+  private boolean isForwarded(String lowercaseName, boolean fromTrustedProxy) {
+    // CGI and WSGI servers do not distinguish an underscore from a hyphen.
+    String name = lowercaseName.replace('_', '-');
+    if (HopByHop.contains(name)
+        || lowercaseName.equals(apiKeyHeader)
+        || name.startsWith("mesh-")
+        || name.startsWith("x-mesh-")) {
+      return false;
+    }
+    return switch (name) {
+      case "host", "expect", "x-request-id", "traceparent", "tracestate", "grpc-timeout" -> false;
+      case "forwarded", "x-forwarded-for", "x-real-ip" -> false;
+      // Some frameworks let these headers replace the path, or the proxy of outgoing requests.
+      case "x-original-url", "x-rewrite-url", "proxy" -> false;
+      default -> fromTrustedProxy || !name.startsWith("x-forwarded-");
+    };
+  }
+
+  private void addForwarding(HttpHeaders headers, AttachedRequest request) {
+    String host = host(request.http().getUri());
+    if (route.preserveHost()) {
+      headers.add(HttpHeaderNames.HOST, host);
+    }
+    InetAddress client = request.clientAddress().orElse(null);
+    if (client != null) {
+      headers.add(FORWARDED_FOR, NetUtil.toAddressString(client));
+    }
+    if (!headers.contains(FORWARDED_HOST)) {
+      headers.add(FORWARDED_HOST, host);
+    }
+    if (!headers.contains(FORWARDED_PROTO)) {
+      headers.add(FORWARDED_PROTO, scheme);
+    }
+    if (route.stripPrefix() && !route.prefix().isEmpty()) {
+      headers.set(FORWARDED_PREFIX, headers.get(FORWARDED_PREFIX, "") + route.prefix());
+    }
+  }
+
+  private static String host(Uri uri) {
+    String address = uri.getHost().address();
+    String name = address.indexOf(':') < 0 ? address : '[' + address + ']';
+    return uri.port() == 0 ? name : name + ':' + uri.port();
+  }
+}

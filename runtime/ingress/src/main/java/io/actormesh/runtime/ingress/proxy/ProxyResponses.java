@@ -1,0 +1,130 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import java.util.ArrayList;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import org.apache.pekko.util.ByteString;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import io.actormesh.runtime.ingress.http.PublishedBody;
+import org.reactivestreams.Publisher;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import io.actormesh.runtime.ingress.http.ResponseTrailers;
+import java.util.Set;
+import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.reactivestreams.Subscription;
+import io.actormesh.runtime.link.http.UpstreamResponse;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Converts the responses of an external service to the ingress's model. Immutable. */
+final class ProxyResponses {
+
+  private static final String CONTENT_LENGTH = "content-length";
+
+  private final boolean ingressHandlesCors;
+
+  ProxyResponses(boolean ingressHandlesCors) {
+    this.ingressHandlesCors = ingressHandlesCors;
+  }
+
+  /** Converts a response whose body is complete. */
+  HttpResponse complete(UpstreamResponse response, AttachedRequest request) {
+    HttpResponse head = head(response);
+    ByteString body = response.body();
+    if (request.http().method().value().equals("HEAD")) {
+      return head.addAttribute(PublishedBody.KEY, new PublishedBody(single(body), length(response)));
+    }
+    if (!head.status().allowsEntity()) {
+      return head;
+    }
+    if (response.trailers().isEmpty()) {
+      return head.withEntity(ContentTypes.NO_CONTENT_TYPE, body);
+    }
+    List<HttpHeader> trailers = fields(response.trailers());
+    // HTTP/1.1 can send trailers only after a chunked body.
+    HttpResponse withBody =
+        request.exchange.head.http2()
+            ? head.withEntity(ContentTypes.NO_CONTENT_TYPE, body)
+            : head.addAttribute(PublishedBody.KEY, new PublishedBody(single(body), OptionalLong.empty()));
+    return withBody.addAttribute(ResponseTrailers.KEY, () -> trailers);
+  }
+
+  /** Converts a response whose body is still arriving. */
+  HttpResponse streamed(UpstreamResponse response, ResponseRelay body) {
+    return head(response)
+        .addAttribute(PublishedBody.KEY, new PublishedBody(body, length(response)))
+        .addAttribute(ResponseTrailers.KEY, body::trailers);
+  }
+
+  /** Returns the headers or trailers to forward. */
+  List<HttpHeader> fields(HttpHeaders received) {
+    List<HttpHeader> fields = new ArrayList<>(received.size());
+    Set<String> listed = Set.of();
+    for (Map.Entry<String, String> field : received) {
+      RawHeader header = RawHeader.create(field.getKey(), field.getValue());
+      if (header.is("connection")) {
+        listed = HopByHop.addListed(listed, header.value());
+      } else if (isForwarded(header.lowercaseName())) {
+        fields.add(header);
+      }
+    }
+    for (String name : listed) {
+      fields.removeIf(header -> header.is(name));
+    }
+    return fields;
+  }
+
+  private boolean isForwarded(String name) {
+    return switch (name) {
+      // The ingress sets these headers itself.
+      case CONTENT_LENGTH, "date", "x-request-id", "traceparent", "tracestate" -> false;
+      default ->
+          !HopByHop.contains(name) && !(ingressHandlesCors && name.startsWith("access-control-"));
+    };
+  }
+
+  private HttpResponse head(UpstreamResponse response) {
+    int code = response.status();
+    StatusCode status =
+        code == 200
+            ? StatusCodes.OK
+            : StatusCodes.lookup(code).orElseGet(() -> StatusCodes.custom(code, "Status " + code, ""));
+    return HttpResponse.create().withStatus(status).withHeaders(fields(response.headers()));
+  }
+
+  private static OptionalLong length(UpstreamResponse response) {
+    String declared = response.headers().get(CONTENT_LENGTH);
+    try {
+      long length = declared == null ? -1 : Long.parseLong(declared);
+      return length < 0 ? OptionalLong.empty() : OptionalLong.of(length);
+    } catch (NumberFormatException invalid) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private static Publisher<ByteString> single(ByteString body) {
+    return subscriber ->
+        subscriber.onSubscribe(
+            new Subscription() {
+              private boolean done;
+
+              @Override
+              public void request(long count) {
+                if (!done) {
+                  done = true;
+                  subscriber.onNext(body);
+                  subscriber.onComplete();
+                }
+              }
+
+              @Override
+              public void cancel() {
+                done = true;
+              }
+            });
+  }
+}

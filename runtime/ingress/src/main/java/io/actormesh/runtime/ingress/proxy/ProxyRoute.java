@@ -1,0 +1,149 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.AttachedRoute;
+import io.actormesh.runtime.ingress.CallGateway;
+import java.util.concurrent.CompletionStage;
+import io.actormesh.runtime.ingress.IngressContext;
+import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.IngressWiring;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.ingress.RequestExchange;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.policy.SessionPolicy;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.link.http.UpstreamRequest;
+import io.actormesh.runtime.client.ExternalCalls;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** A route to an external service. Immutable. */
+final class ProxyRoute {
+
+  private static final Pattern GRPC_METHOD = Pattern.compile("/\\w{1,128}");
+
+  final ProxyRouteSettings settings;
+  final ExternalCalls calls;
+  final IngressSettings ingress;
+  final Ticker ticker;
+  final ProxyRequestHeaders requestHeaders;
+  final ProxyResponses responses;
+  private final String label;
+  private final CallGateway gateway;
+
+  ProxyRoute(ProxyRouteSettings settings, ExternalCalls calls, IngressContext context) {
+    this.settings = settings;
+    this.calls = calls;
+    this.ingress = context.settings();
+    this.ticker = context.wiring().ticker();
+    this.requestHeaders = new ProxyRequestHeaders(settings, ingress);
+    this.responses = new ProxyResponses(!ingress.security().cors().origins().isEmpty());
+    this.gateway = new ExternalGateway(calls);
+    this.label = settings.label();
+  }
+
+  /** Returns this route for one request, or null if the request does not match. */
+  @Nullable AttachedRoute match(RequestExchange exchange, String path) {
+    if (exchange.isGrpc() != settings.grpc() || !ProxyPaths.hasPrefix(path, settings.prefix())) {
+      return null;
+    }
+    if (!settings.grpc()) {
+      return new Match(exchange.request.method().value());
+    }
+    String method = path.substring(settings.prefix().length());
+    return GRPC_METHOD.matcher(method).matches() ? new Match(method.substring(1)) : null;
+  }
+
+  /** Returns whether the request's method or the service's policy makes it idempotent. */
+  boolean isIdempotent(String operation) {
+    return (!settings.grpc() && UpstreamRequest.isIdempotent(operation))
+        || calls.policy().operation(operation).idempotent();
+  }
+
+  private void checkSupported(AttachedRequest request) {
+    if (request.exchange.head.webSocket()) {
+      throw ProxyProblems.invalid(
+          "WebSocket upgrades are not supported on the proxy route "
+              + label
+              + ". Connect to the service directly, or use server-sent events or gRPC streaming.");
+    }
+    // Otherwise, a gRPC call could evade the access rules for its method through a prefix route.
+    if (!settings.grpc() && resemblesGrpc(request.client().contentType())) {
+      throw ProxyProblems.invalid(
+          "A gRPC request requires HTTP/2, the content type application/grpc, and a proxy route"
+              + " with grpc-service.");
+    }
+    if (settings.grpc() && !request.http().method().value().equals("POST")) {
+      throw ProxyProblems.invalid("A gRPC request must use the method POST.");
+    }
+  }
+
+  private static boolean resemblesGrpc(@Nullable String contentType) {
+    return contentType != null
+        && contentType.regionMatches(true, 0, "application/grpc", 0, 16)
+        && !contentType.startsWith("application/grpc-web");
+  }
+
+  private final class Match implements AttachedRoute {
+
+    private final String operation;
+
+    Match(String operation) {
+      this.operation = operation;
+    }
+
+    @Override
+    public String label() {
+      return label;
+    }
+
+    @Override
+    public String service() {
+      return settings.service();
+    }
+
+    @Override
+    public String operation() {
+      return operation;
+    }
+
+    @Override
+    public boolean isIdempotent(HttpRequest request) {
+      return ProxyRoute.this.isIdempotent(operation);
+    }
+
+    @Override
+    public CallGateway gateway(CallGateway node) {
+      return gateway;
+    }
+
+    @Override
+    public SessionPolicy session(IngressWiring wiring) {
+      return calls.policy().traffic().session();
+    }
+
+    @Override
+    public boolean isFallback() {
+      return !settings.grpc();
+    }
+
+    @Override
+    public RouteAccess access(AccessRules rules, HttpRequest request) {
+      return rules.ofProxied(request, settings.service(), operation);
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> handle(AttachedRequest request) {
+      checkSupported(request);
+      String target = request.client().target();
+      if (!target.startsWith("/")) {
+        target = request.http().getUri().toRelative().toString();
+      }
+      String forwarded = ProxyPaths.forward(target, settings.stripPrefix() ? settings.prefix() : "");
+      return new ProxyCall(ProxyRoute.this, request, operation, forwarded).start();
+    }
+  }
+}

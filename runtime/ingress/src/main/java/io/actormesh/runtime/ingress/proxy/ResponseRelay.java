@@ -1,0 +1,137 @@
+package io.actormesh.runtime.ingress.proxy;
+
+import org.apache.pekko.util.ByteString;
+import io.netty.util.concurrent.EventExecutor;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import io.actormesh.runtime.link.http.ResponseStream;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+/**
+ * Passes a streamed response body from the service to the client, and can end it early. The state
+ * is confined to the client's event loop.
+ */
+final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteString>, Subscription {
+
+  /** The receiver of the body's events, on the client's event loop. */
+  interface Listener {
+
+    void onResponseChunk(int bytes);
+
+    void onResponseEnd(HttpHeaders trailers);
+
+    void onResponseFailure(Throwable cause);
+
+    void onClientGone();
+  }
+
+  private final EventExecutor loop;
+  private final ResponseStream source;
+  private final Listener listener;
+  private @Nullable Subscriber<? super ByteString> client;
+  private @Nullable Subscription subscription;
+  private @Nullable List<HttpHeader> trailers;
+  private long demand;
+  private boolean ended;
+
+  ResponseRelay(EventExecutor loop, ResponseStream source, Listener listener) {
+    this.loop = loop;
+    this.source = source;
+    this.listener = listener;
+  }
+
+  List<HttpHeader> trailers() {
+    return trailers == null ? List.of() : trailers;
+  }
+
+  /** Returns whether the client has not accepted the previous chunk yet. */
+  boolean isWaitingForClient() {
+    return demand == 0;
+  }
+
+  /**
+   * Ends the response, and cancels the rest of the service's body.
+   *
+   * @param fields the trailers, or null to abort the response, which the client sees as truncated
+   */
+  void end(@Nullable List<HttpHeader> fields) {
+    ended = true;
+    trailers = fields;
+    source.cancel();
+    signalEnd();
+  }
+
+  private void signalEnd() {
+    Subscriber<? super ByteString> receiver = client;
+    client = null;
+    if (receiver != null && trailers == null) {
+      receiver.onError(new TruncatedResponseException());
+    } else if (receiver != null) {
+      receiver.onComplete();
+    }
+  }
+
+  @Override
+  public void subscribe(Subscriber<? super ByteString> subscriber) {
+    client = subscriber;
+    subscriber.onSubscribe(this);
+    if (ended) {
+      signalEnd();
+    } else {
+      source.subscribe(this);
+    }
+  }
+
+  @Override
+  public void request(long count) {
+    demand += count;
+    if (subscription != null) {
+      subscription.request(count);
+    }
+  }
+
+  @Override
+  public void cancel() {
+    client = null;
+    listener.onClientGone();
+  }
+
+  @Override
+  public void onSubscribe(Subscription newSubscription) {
+    Loops.run(
+        loop,
+        () -> {
+          subscription = newSubscription;
+          if (demand > 0) {
+            newSubscription.request(demand);
+          }
+        });
+  }
+
+  @Override
+  public void onNext(ByteString chunk) {
+    Loops.run(
+        loop,
+        () -> {
+          if (client != null) {
+            demand--;
+            listener.onResponseChunk(chunk.size());
+            client.onNext(chunk);
+          }
+        });
+  }
+
+  @Override
+  public void onComplete() {
+    Loops.run(loop, () -> listener.onResponseEnd(source.trailers()));
+  }
+
+  @Override
+  public void onError(Throwable cause) {
+    Loops.run(loop, () -> listener.onResponseFailure(cause));
+  }
+}
