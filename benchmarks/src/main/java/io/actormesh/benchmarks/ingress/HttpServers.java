@@ -35,6 +35,7 @@ import org.apache.pekko.japi.function.Function;
  *   <li>{@code bare}: plain Pekko HTTP on three ports. The second port adds a unique header to each
  *       response, and the third completes responses on another thread.
  *   <li>{@code cluster}: plain Pekko HTTP in a single-node Pekko cluster
+ *   <li>{@code proxy <port>}: an ingress that forwards all requests to a local port
  * </ul>
  */
 public final class HttpServers {
@@ -42,7 +43,7 @@ public final class HttpServers {
   private HttpServers() {}
 
   public static void main(String[] arguments) throws Exception {
-    System.out.println("ready " + start(arguments[0]));
+    System.out.println("ready " + (arguments[0].equals("proxy") ? proxy(arguments[1]) : start(arguments[0])));
     awaitParentExit();
     System.exit(0);
   }
@@ -68,6 +69,19 @@ public final class HttpServers {
         .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
         .expose(Echo.POOL, http -> http.get("/pool", Echo.Say.class))
         .expose(Echo.LOOP, http -> http.get("/loop", Echo.Say.class));
+  }
+
+  private static String proxy(String upstreamPort) {
+    String routes =
+        """
+        actormesh.external.echo.endpoints = [{ address = "127.0.0.1:%s" }]
+        actormesh.ingress.proxy = [{ prefix = "/", service = echo }]
+        """;
+    return ports(
+        MeshNode.builder()
+            .config(ConfigFactory.parseString(routes.formatted(upstreamPort)).withFallback(BenchConfig.mesh()))
+            .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
+            .start());
   }
 
   private static String ports(MeshNode node) {

@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +28,14 @@ final class Nginx {
 
   /** Returns whether nginx is installed. */
   static boolean isInstalled() {
-    return Stream.of("/usr/sbin", "/usr/bin", "/usr/local/sbin")
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, PROGRAM)));
+    return program().isPresent();
+  }
+
+  private static Optional<Path> program() {
+    return Stream.of((System.getenv("PATH") + ":/usr/sbin:/usr/local/sbin").split(":", -1))
+        .map(folder -> Path.of(folder, PROGRAM))
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 
   /**
@@ -74,7 +81,7 @@ final class Nginx {
             """
                 .formatted(upstream, plain, http2));
     Process process =
-        new ProcessBuilder(PROGRAM, "-p", folder.toString(), "-c", settings.toString())
+        new ProcessBuilder(program().orElseThrow().toString(), "-e", "stderr", "-p", folder.toString(), "-c", settings.toString())
             .inheritIO()
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
