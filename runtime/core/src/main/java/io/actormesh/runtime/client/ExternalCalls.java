@@ -7,7 +7,6 @@ import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
-import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.CallerLimits;
 import io.actormesh.runtime.client.limit.ServiceBulkhead;
@@ -22,7 +21,6 @@ import io.actormesh.throttle.RemoteAdmissionLevel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

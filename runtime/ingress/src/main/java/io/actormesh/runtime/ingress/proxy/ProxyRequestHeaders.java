@@ -150,6 +150,7 @@ final class ProxyRequestHeaders {
   private static String host(Uri uri) {
     String address = uri.getHost().address();
     String name = address.indexOf(':') < 0 ? address : '[' + address + ']';
-    return uri.port() == 0 ? name : name + ':' + uri.port();
+    int port = uri.asScala().authority().port();
+    return port == 0 ? name : name + ':' + port;
   }
 }
