@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-archetype</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-grpc</artifactId>
+      <version>@actormesh.version@</version>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-testkit</artifactId>
       <version>@actormesh.version@</version>
       <scope>test</scope>

@@ -14,6 +14,7 @@ class KotlinProjectTest {
   void testsOfKotlinServicesPass(@TempDir Path directory) {
     assertThat(MavenProject.copy("kotlin", directory).build("test"))
         .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.shop.ShopTest")
+        .containsPattern("Failures: 0, Errors: 0, Skipped: 0.* in com.example.shop.ProtobufTest")
         .containsPattern(
             "Failures: 0, Errors: 0, Skipped: 0.* in com.example.shop.StoredTypesTest");
   }
