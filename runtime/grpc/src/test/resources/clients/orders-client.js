@@ -51,7 +51,7 @@ async function load() {
         if (!nodes.has(node)) console.log("served by", node);
         nodes.add(node);
       } catch (error) {
-        if (++failed <= 10) console.log(error.message);
+        if (++failed <= 10) console.log(new Date().toISOString(), error.message);
       }
       await sleep(10);
     }

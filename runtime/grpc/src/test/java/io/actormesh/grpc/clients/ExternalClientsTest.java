@@ -142,6 +142,7 @@ class ExternalClientsTest {
             .env("MESH_HTTP_PORT", port(old))
             .launch();
     NODES.set(index, restarted);
+    restarted.awaitReady(JvmMesh.START_LIMIT);
     return restarted;
   }
 

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.ingress.http;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -18,6 +20,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -196,10 +199,16 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
 
   /**
    * Sends the final GOAWAY frame, and closes the connection when all open streams have completed.
+   *
+   * @param linger the time that the client has to close the connection itself. A request that
+   *     reaches a closed socket causes a TCP reset, which can discard the GOAWAY frame before the
+   *     client reads it. The client then cannot tell that the request is safe to retry
    */
-  void close() {
+  void close(Duration linger) {
     goAway(codec.connection().remote().lastStreamCreated());
-    var unused = context().channel().close();
+    Channel channel = context().channel();
+    var timer = channel.eventLoop().schedule(() -> channel.close(), linger.toNanos(), NANOSECONDS);
+    channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   private void goAway(int lastStream) {

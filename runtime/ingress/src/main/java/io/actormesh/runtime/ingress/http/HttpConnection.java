@@ -11,6 +11,8 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class HttpConnection implements ConnectionAdmission.PendingConnection {
 
   private static final String LAST = "last";
+
+  /** The maximum time that an idle HTTP/2 connection stays open after its final GOAWAY frame. */
+  private static final Duration MAX_LINGER = Duration.ofSeconds(1);
 
   private final HttpServerContext context;
   private final SocketChannel channel;
@@ -231,17 +236,18 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
             .eventLoop()
             .schedule(client::abort, Math.max(1, hardDeadline.toMillis()), TimeUnit.MILLISECONDS);
     var unused = closed.whenComplete((done, failure) -> deadline.cancel(false));
-    channel.eventLoop().execute(this::closeWhenIdle);
+    Duration linger = Collections.min(List.of(MAX_LINGER, hardDeadline.dividedBy(2)));
+    channel.eventLoop().execute(() -> closeWhenIdle(linger));
   }
 
-  private void closeWhenIdle() {
+  private void closeWhenIdle(Duration linger) {
     ChannelPipeline pipeline = channel.pipeline();
     Http1Requests http1 = pipeline.get(Http1Requests.class);
     Http2Requests http2 = pipeline.get(Http2Requests.class);
     if (http1 != null) {
       http1.closeWhenIdle();
     } else if (http2 != null) {
-      http2.close();
+      http2.close(linger);
     } else if (pipeline.get(WebSocketConnection.class) == null) {
       var unused = channel.close();
     }
