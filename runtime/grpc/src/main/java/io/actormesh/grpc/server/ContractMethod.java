@@ -18,6 +18,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves an operation of a contract as a gRPC method. Thread-safe.
@@ -45,12 +46,12 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
 
   @Override
   public void accept(GrpcCall call) {
-    readEntityKey(call);
+    String key = readEntityKey(call);
     if (!operation.streamsArgument()) {
       if (operation.streamsReply()) {
         var unused = call.openStream();
       }
-      SingleRequest.read(call, message -> invoke(call, decodeRequest(message)));
+      SingleRequest.read(call, message -> invoke(call, decodeRequest(message, key)));
       return;
     }
     StreamedRequest request = new StreamedRequest(call);
@@ -58,7 +59,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
         head ->
             invoke(
                 call,
-                operation.withArgument(decodeRequest(head), request.elements(this::decodeElement)));
+                operation.withArgument(decodeRequest(head, key), request.elements(this::decodeElement)));
     if (method.hasHead()) {
       request.readHead(onHead);
     } else {
@@ -66,11 +67,14 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     }
   }
 
-  private void readEntityKey(GrpcCall call) {
+  /** Returns the entity key in the metadata, or null if the service takes none. */
+  private @Nullable String readEntityKey(GrpcCall call) {
+    String key = null;
     int count = 0;
     for (HttpHeader header : call.request.http().getHeaders()) {
       if (header.is(KEY) || header.is(BINARY_KEY)) {
-        call.request.setEntityKey(header.is(KEY) ? header.value() : decodeKey(header.value()));
+        key = header.is(KEY) ? header.value() : decodeKey(header.value());
+        call.request.setEntityKey(key);
         count++;
       }
     }
@@ -82,6 +86,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       throw Problems.badRequest(
           service.fullName() + " takes no entity key in metadata. Remove the entry " + KEY + ".");
     }
+    return key;
   }
 
   private static String decodeKey(String base64) {
@@ -130,9 +135,13 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     return (Source<Object, NotUsed>) reply;
   }
 
-  private C decodeRequest(GrpcMessage message) {
+  private C decodeRequest(GrpcMessage message, @Nullable String key) {
     try {
-      return method.decodeRequest(message.bytes(), message.offset(), message.length());
+      C request = method.decodeRequest(message.bytes(), message.offset(), message.length());
+      if (key != null) {
+        method.checkKey(request, key);
+      }
+      return request;
     } catch (CodecException invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));
     }
