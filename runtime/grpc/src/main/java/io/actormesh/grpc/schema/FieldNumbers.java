@@ -1,7 +1,7 @@
 package io.actormesh.grpc.schema;
 
-import java.util.Locale;
 import io.actormesh.runtime.contract.WireNames;
+import java.util.Locale;
 
 /**
  * Derives the numbers of fields and enum values from their names, so that all versions of a
@@ -28,6 +28,12 @@ final class FieldNumbers {
   /** Returns the exception for two names of one type that have the same number. */
   static IllegalArgumentException collision(String type, String first, String second) {
     return new IllegalArgumentException(
-        String.format(Locale.ROOT, "Cannot map %s to Protocol Buffers: '%s' and '%s' hash to the same number. Rename one of them.", type, first, second));
+        String.format(
+            Locale.ROOT,
+            "Cannot map %s to Protocol Buffers: '%s' and '%s' hash to the same number. Rename one"
+                + " of them.",
+            type,
+            first,
+            second));
   }
 }

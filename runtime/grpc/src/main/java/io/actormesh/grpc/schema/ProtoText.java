@@ -1,8 +1,8 @@
 package io.actormesh.grpc.schema;
 
-import java.util.Locale;
 import io.actormesh.runtime.contract.Operation;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -59,12 +59,14 @@ final class ProtoText {
       Operation<?> operation = method.operation();
       comment(comments.ofMethod(method));
       String signature =
-          String.format(Locale.ROOT, "rpc %s(%s%s) returns (%s%s)", 
-                  method.name(),
-                  operation.streamsArgument() ? "stream " : "",
-                  reference(method.request(), scope),
-                  operation.streamsReply() ? "stream " : "",
-                  reference(method.reply(), scope));
+          String.format(
+              Locale.ROOT,
+              "rpc %s(%s%s) returns (%s%s)",
+              method.name(),
+              operation.streamsArgument() ? "stream " : "",
+              reference(method.request(), scope),
+              operation.streamsReply() ? "stream " : "",
+              reference(method.reply(), scope));
       if (operation.idempotent()) {
         open(signature);
         line("option idempotency_level = IDEMPOTENT;");

@@ -1,10 +1,10 @@
 package io.actormesh.grpc.schema;
 
-import java.util.Locale;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.actormesh.runtime.codec.FieldProblem;
 import java.io.IOException;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,13 @@ abstract class ProtoType {
     int actual = WireFormat.getTagWireType(tag);
     if (actual != wireType()) {
       throw FieldProblem.unreadable(
-          String.format(Locale.ROOT, "expected %s (wire type %d), found wire type %d; regenerate the client from the current .proto file", name(), wireType(), actual));
+          String.format(
+              Locale.ROOT,
+              "expected %s (wire type %d), found wire type %d; regenerate the client from the"
+                  + " current .proto file",
+              name(),
+              wireType(),
+              actual));
     }
   }
 

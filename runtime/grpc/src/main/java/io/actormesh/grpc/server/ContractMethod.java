@@ -59,7 +59,8 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
         head ->
             invoke(
                 call,
-                operation.withArgument(decodeRequest(head, key), request.elements(this::decodeElement)));
+                operation.withArgument(
+                    decodeRequest(head, key), request.elements(this::decodeElement)));
     if (method.hasHead()) {
       request.readHead(onHead);
     } else {

@@ -207,7 +207,11 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   void close(Duration linger) {
     goAway(codec.connection().remote().lastStreamCreated());
     Channel channel = context().channel();
-    var timer = channel.eventLoop().schedule(() -> channel.close(), linger.toNanos(), NANOSECONDS);
+    Runnable close =
+        () -> {
+          var unused = channel.close();
+        };
+    var timer = channel.eventLoop().schedule(close, linger.toNanos(), NANOSECONDS);
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
