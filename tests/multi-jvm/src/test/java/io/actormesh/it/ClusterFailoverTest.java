@@ -3,6 +3,8 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
@@ -53,7 +55,8 @@ class ClusterFailoverTest {
     certificates.authority("ca");
     certificates.signed("ca", "east", "/CN=east", "extendedKeyUsage=clientAuth");
     certificates.signed("ca", "west", "/CN=west", "subjectAltName=IP:127.0.0.1");
-    try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
+    Files.writeString(folder.resolve("west.conf"), "include classpath(\"it.conf\")\nactormesh.remote-clusters.east.exports = [probe]");
+ try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westA = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westB = JvmMesh.of(ProbeNode.class, 1)) {
       JvmNode a = exporting(westA, "west-a");
@@ -91,7 +94,10 @@ class ClusterFailoverTest {
         assertThat(idempotentFailures).isEmpty();
 
         running = false;
+        await().atMost(TIMEOUT).until(() -> workInFlight(b) == 0);
+ CompletableFuture<Probe.Served> suspended = startLongWork(probe, b);
         b.sigstop();
+        assertMayHaveStarted((MeshFailure) suspended.handle((reply, failure) -> failure).get());
         awaitFailure(probe, "no response to the health check", "timed out");
         b.sigcont();
         await()
@@ -99,10 +105,7 @@ class ClusterFailoverTest {
             .ignoreExceptions()
             .until(() -> look(probe).get().by(), "west-b"::equals);
 
-        CompletableFuture<Probe.Served> inFlight =
-            probe.ask(replyTo -> new Probe.Work(60_000, replyTo));
-        // A later call over the same address shows that the first one has been sent.
-        look(probe).get();
+        CompletableFuture<Probe.Served> inFlight = startLongWork(probe, b);
         b.kill9();
         assertMayHaveStarted((MeshFailure) inFlight.handle((reply, failure) -> failure).get());
         awaitFailure(probe, "refused");
@@ -115,11 +118,10 @@ class ClusterFailoverTest {
 
   private JvmNode exporting(JvmMesh mesh, String name) {
     return mesh.node(name)
-        .jvm(
-            "-Dconfig.resource=it.conf",
+        .jvm("-Dconfig.file=" + folder.resolve("west.conf"),
             "-Dactormesh.ingress.tls.certificate-file=" + folder.resolve("west.pem"),
             "-Dactormesh.ingress.tls.key-file=" + folder.resolve("west.key"),
-            "-Dactormesh.remote-clusters.east.exports.0=probe",
+            
             "-Dactormesh.remote-clusters.east.client-name=east",
             "-Dactormesh.remote-clusters.east.client-authority-file=" + folder.resolve("ca.pem"))
         .launch();
@@ -193,5 +195,17 @@ class ClusterFailoverTest {
   private static void assertMayHaveStarted(MeshFailure failure) {
     assertThat(failure.code()).isEqualTo(FailureCode.ENDPOINT_LOST);
     assertThat(failure.started()).isEqualTo(Started.MAYBE);
+  }
+
+  /** Sends a call that outlasts the test, and waits until the node has received it. */
+  private static CompletableFuture<Probe.Served> startLongWork(ServiceClient<Probe.Command> probe, JvmNode node) throws IOException {
+    int before = workInFlight(node);
+    CompletableFuture<Probe.Served> call = probe.withDeadline(Duration.ofHours(1)).ask(replyTo -> new Probe.Work(600_000, replyTo));
+    await().atMost(TIMEOUT).until(() -> workInFlight(node) > before);
+    return call;
+  }
+
+  private static int workInFlight(JvmNode node) throws IOException {
+    return Http.json(node.adminUri("/mesh/v1/graph")).findValues("work").stream().mapToInt(calls -> calls.path("inFlight").asInt()).sum();
   }
 }

@@ -16,7 +16,7 @@ final class RemoteCluster {
 
   private final String name;
   private final UpstreamTls tls;
-  private final RemoteEnvironment environment;
+  
   private final List<RemoteIngress> ingresses = new ArrayList<>();
 
   /** The endpoints of each service, in the order of {@link #ingresses}. */
@@ -25,7 +25,7 @@ final class RemoteCluster {
   RemoteCluster(RemoteClusterSettings settings, UpstreamTls tls, RemoteEnvironment environment) {
     this.name = settings.name();
     this.tls = tls;
-    this.environment = environment;
+    
     for (HostPort address : settings.addresses()) {
       ingresses.add(new RemoteIngress(settings, address, tls, environment, this::refresh));
     }
@@ -81,7 +81,7 @@ final class RemoteCluster {
         ingress.id(),
         ingress.status().info(ingress.label(), service),
         new NodeHealth(),
-        new RemoteLink(ingress, environment));
+        ingress.link());
   }
 
   private synchronized void refresh() {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.remote;
 
+import io.actormesh.runtime.link.Link;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
 import io.actormesh.runtime.config.HostPort;
@@ -57,6 +58,7 @@ final class RemoteIngress {
   private final UpstreamSettings settings;
   private final RemoteEnvironment environment;
   private final Runnable onChange;
+  private final RemoteLink link;
   private volatile Upstream upstream;
   private volatile IngressStatus status = IngressStatus.CONNECTING;
   private volatile boolean closed;
@@ -84,6 +86,7 @@ final class RemoteIngress {
             64);
     this.environment = environment;
     this.onChange = onChange;
+ this.link = new RemoteLink(this, environment);
     this.upstream = environment.transport().upstream(settings);
     this.openedNanos = environment.ticker().nowNanos();
   }
@@ -96,6 +99,10 @@ final class RemoteIngress {
   String label() {
     return cluster + "/" + settings.address();
   }
+
+  Link link() {
+ return link;
+ }
 
   Upstream upstream() {
     return upstream;
@@ -207,6 +214,7 @@ final class RemoteIngress {
       finish();
       if (failure.kind() == UpstreamFailure.Kind.CANCELLED) {
         fail("no response to the health check within " + TIMEOUT.toSeconds() + " s", DOWN_INTERVAL);
+ link.failCallsInFlight(label() + " has not responded for " + TIMEOUT.toSeconds() + " s");
       } else if (failure.kind() == UpstreamFailure.Kind.CONNECT || lastCheckFailed) {
         fail(String.valueOf(failure.getMessage()), DOWN_INTERVAL);
       } else {

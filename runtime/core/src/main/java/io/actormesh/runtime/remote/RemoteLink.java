@@ -37,18 +37,9 @@ import org.jspecify.annotations.Nullable;
 /** The link to an ingress of another cluster. Each attempt is one HTTP/2 request. Thread-safe. */
 final class RemoteLink implements Link {
 
-  /** The maximum size of a failure's problem details, which {@code max-payload} does not limit. */
-  private static final int MAX_PROBLEM_BYTES = 64 * 1024;
-
-  /**
-   * The time for which a request stays open after its deadline. The remote cluster responds at its
-   * own deadline, which avoids a stream reset for every call that times out.
-   */
-  private static final long RESET_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final RemoteIngress ingress;
   private final RemoteEnvironment environment;
-  private final Map<OutboundCall, Request> inFlight = new ConcurrentHashMap<>();
+  private final Map<OutboundCall, RemoteRequest> inFlight = new ConcurrentHashMap<>();
 
   RemoteLink(RemoteIngress ingress, RemoteEnvironment environment) {
     this.ingress = ingress;
@@ -58,27 +49,35 @@ final class RemoteLink implements Link {
   @Override
   public void send(OutboundCall call) {
     EventLoop current = environment.loops().current();
-    Request request = new Request(call, current == null ? environment.loops().next() : current);
+    RemoteRequest request = new RemoteRequest(call, current == null ? environment.loops().next() : current, ingress, environment, () -> inFlight.remove(call));
     ByteBuf payload = requireNonNull(call.takePayload());
     inFlight.put(call, request);
     try {
-      request.loop.execute(() -> request.send(payload));
+      request.loop().execute(() -> request.send(payload));
     } catch (RejectedExecutionException stopped) {
       payload.release();
-      request.finish();
-      request.completion.fail(LinkFailure.CLOSED, false, "This node has stopped");
+      request.abort(LinkFailure.CLOSED, "This node has stopped");
     }
   }
 
   @Override
   public void recall(OutboundCall call) {
-    Request request = inFlight.get(call);
+    RemoteRequest request = inFlight.get(call);
     if (request != null) {
-      try {
-        request.loop.execute(request::recall);
-      } catch (RejectedExecutionException stopped) {
-        // The loop has closed its connections, which has completed the call.
-      }
+      execute(request, request::recall);
+    }
+  }
+
+  /** Fails the calls in flight as possibly started, so that they do not wait for their deadlines. */
+  void failCallsInFlight(String detail) {
+    inFlight.values().forEach(request -> execute(request, () -> request.abort(LinkFailure.SILENT, detail)));
+  }
+
+  private static void execute(RemoteRequest request, Runnable task) {
+    try {
+      request.loop().execute(task);
+    } catch (RejectedExecutionException stopped) {
+      // The loop has closed its connections, which has completed the call.
     }
   }
 
@@ -87,151 +86,4 @@ final class RemoteLink implements Link {
     return ingress.status().state() == EndpointState.UNAVAILABLE ? LinkState.DOWN : LinkState.UP;
   }
 
-  /** One attempt. Its state is confined to its event loop. */
-  private final class Request implements ResponseHandler {
-
-    private final OutboundCall call;
-    private final RemoteCompletion completion;
-    private final EventLoop loop;
-    private @Nullable Exchange exchange;
-    private @Nullable Future<?> timer;
-    private boolean done;
-
-    Request(OutboundCall call, EventLoop loop) {
-      this.call = call;
-      this.completion = new RemoteCompletion(call);
-      this.loop = loop;
-    }
-
-    void send(ByteBuf payload) {
-      long now = environment.ticker().nowNanos();
-      try {
-        if (done || call.deadlineNanos() - now <= 0) {
-          finish();
-          completion.fail(
-              LinkFailure.DEADLINE,
-              false,
-              "The deadline expired before the call was sent to " + ingress.label());
-          return;
-        }
-        UpstreamRequest request = request(ClusterCall.of(call, now).encode(payload));
-        timer = loop.schedule(this::onDeadline, call.deadlineNanos() - now, TimeUnit.NANOSECONDS);
-        exchange = ingress.upstream().send(request, this);
-      } catch (IllegalArgumentException e) {
-        finish();
-        completion.fail(
-            RemoteFailure.of(
-                FailureCode.BAD_REQUEST,
-                Started.NO,
-                "The call cannot be sent to another cluster: " + e.getMessage()));
-      } finally {
-        payload.release();
-      }
-    }
-
-    private UpstreamRequest request(byte[] body) {
-      HttpHeaders headers =
-          new DefaultHttpHeaders().set("content-type", "application/octet-stream");
-      TraceContext trace = call.trace();
-      if (trace != null) {
-        headers.set("traceparent", trace.traceparent());
-      }
-      return new UpstreamRequest(
-          "POST",
-          ClusterProtocol.CALL_PATH,
-          headers,
-          ByteString.fromArrayUnsafe(body),
-          null,
-          false,
-          Math.max(MAX_PROBLEM_BYTES, maxPayload()));
-    }
-
-    private int maxPayload() {
-      return environment.policies().of(call.key().service()).current().maxPayload();
-    }
-
-    private void onDeadline() {
-      timer = loop.schedule(this::reset, RESET_DELAY_NANOS, TimeUnit.NANOSECONDS);
-      completion.fail(
-          LinkFailure.DEADLINE, true, "No reply from " + ingress.label() + " before the deadline");
-    }
-
-    void recall() {
-      if (!done) {
-        finish();
-        completion.fail(
-            RemoteFailure.of(
-                FailureCode.CANCELLED, Started.MAYBE, "The caller canceled the call."));
-        reset();
-      }
-    }
-
-    private void reset() {
-      if (exchange != null) {
-        exchange.cancel();
-      }
-    }
-
-    private void finish() {
-      done = true;
-      inFlight.remove(call);
-      if (timer != null) {
-        timer.cancel(false);
-      }
-    }
-
-    @Override
-    public void onResponse(UpstreamResponse response) {
-      finish();
-      if (response.status() != 200
-          || !response.headers().contains(ClusterProtocol.VERSION_HEADER)) {
-        onProblem(RemoteProblems.read(response));
-      } else if (call.key().oneWay()) {
-        completion.accept();
-      } else if (response.body().size() > maxPayload()) {
-        failTooLarge();
-      } else {
-        completion.reply(Unpooled.wrappedBuffer(response.body().toArrayUnsafe()), false);
-      }
-    }
-
-    private void onProblem(RemoteFailure failure) {
-      if (failure.code() == FailureCode.REJECTED) {
-        completion.reply(
-            Unpooled.wrappedBuffer(failure.message().getBytes(StandardCharsets.UTF_8)), true);
-      } else {
-        completion.fail(failure);
-      }
-    }
-
-    private void failTooLarge() {
-      completion.fail(
-          new RemoteFailure(
-              FailureCode.REPLY_TOO_LARGE,
-              Started.YES,
-              "The reply from "
-                  + ingress.label()
-                  + " exceeds the limit of "
-                  + maxPayload()
-                  + " bytes (max-payload).",
-              Phase.SENT,
-              null,
-              new LimitReached("max-payload", maxPayload(), false)));
-    }
-
-    @Override
-    public void onFailure(UpstreamFailure failure) {
-      finish();
-      String detail = "Failed to call " + ingress.label() + ": " + failure.getMessage();
-      switch (failure.kind()) {
-        case TOO_LARGE -> failTooLarge();
-        case POOL_EXHAUSTED -> completion.fail(LinkFailure.NO_CREDIT, false, detail);
-        case CONNECT -> {
-          ingress.onConnectFailure(failure);
-          completion.fail(LinkFailure.NOT_CONNECTED, false, detail);
-        }
-        default -> completion.fail(LinkFailure.BROKEN, failure.mayHaveStarted(), detail);
-      }
-    }
-  }
 }
