@@ -69,6 +69,7 @@ public final class FailoverBenchmark {
         // The load starts only now, so that the first failover is also the first remote call.
         var unused = load.scheduleAtFixedRate(() -> call(client), 0, 2, TimeUnit.MILLISECONDS);
       }
+      Backends.await("500 consecutive replies from the local endpoint", this::isServedLocally);
       Thread.sleep(5000);
       long killedNanos = System.nanoTime();
       local.destroyForcibly();
@@ -91,6 +92,14 @@ public final class FailoverBenchmark {
                           : cluster;
                   results.add(new Result(sentNanos, System.nanoTime(), String.valueOf(outcome)));
                 });
+  }
+
+  /** Returns whether the load has reached a steady state. Restarts the count if it has not. */
+  private boolean isServedLocally() {
+    if (results.stream().anyMatch(result -> !result.outcome().equals("east"))) {
+      results.clear();
+    }
+    return results.size() >= 500;
   }
 
   private void report(int round, long killedNanos) {
