@@ -3,8 +3,6 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
@@ -15,6 +13,8 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -55,8 +55,10 @@ class ClusterFailoverTest {
     certificates.authority("ca");
     certificates.signed("ca", "east", "/CN=east", "extendedKeyUsage=clientAuth");
     certificates.signed("ca", "west", "/CN=west", "subjectAltName=IP:127.0.0.1");
-    Files.writeString(folder.resolve("west.conf"), "include classpath(\"it.conf\")\nactormesh.remote-clusters.east.exports = [probe]");
- try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
+    Files.writeString(
+        folder.resolve("west.conf"),
+        "include classpath(\"it.conf\")\nactormesh.remote-clusters.east.exports = [probe]");
+    try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westA = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westB = JvmMesh.of(ProbeNode.class, 1)) {
       JvmNode a = exporting(westA, "west-a");
@@ -95,7 +97,7 @@ class ClusterFailoverTest {
 
         running = false;
         await().atMost(TIMEOUT).until(() -> workInFlight(b) == 0);
- CompletableFuture<Probe.Served> suspended = startLongWork(probe, b);
+        CompletableFuture<Probe.Served> suspended = startLongWork(probe, b);
         b.sigstop();
         assertMayHaveStarted((MeshFailure) suspended.handle((reply, failure) -> failure).get());
         awaitFailure(probe, "no response to the health check", "timed out");
@@ -118,10 +120,10 @@ class ClusterFailoverTest {
 
   private JvmNode exporting(JvmMesh mesh, String name) {
     return mesh.node(name)
-        .jvm("-Dconfig.file=" + folder.resolve("west.conf"),
+        .jvm(
+            "-Dconfig.file=" + folder.resolve("west.conf"),
             "-Dactormesh.ingress.tls.certificate-file=" + folder.resolve("west.pem"),
             "-Dactormesh.ingress.tls.key-file=" + folder.resolve("west.key"),
-            
             "-Dactormesh.remote-clusters.east.client-name=east",
             "-Dactormesh.remote-clusters.east.client-authority-file=" + folder.resolve("ca.pem"))
         .launch();
@@ -198,14 +200,18 @@ class ClusterFailoverTest {
   }
 
   /** Sends a call that outlasts the test, and waits until the node has received it. */
-  private static CompletableFuture<Probe.Served> startLongWork(ServiceClient<Probe.Command> probe, JvmNode node) throws IOException {
+  private static CompletableFuture<Probe.Served> startLongWork(
+      ServiceClient<Probe.Command> probe, JvmNode node) throws IOException {
     int before = workInFlight(node);
-    CompletableFuture<Probe.Served> call = probe.withDeadline(Duration.ofHours(1)).ask(replyTo -> new Probe.Work(600_000, replyTo));
+    CompletableFuture<Probe.Served> call =
+        probe.withDeadline(Duration.ofHours(1)).ask(replyTo -> new Probe.Work(600_000, replyTo));
     await().atMost(TIMEOUT).until(() -> workInFlight(node) > before);
     return call;
   }
 
   private static int workInFlight(JvmNode node) throws IOException {
-    return Http.json(node.adminUri("/mesh/v1/graph")).findValues("work").stream().mapToInt(calls -> calls.path("inFlight").asInt()).sum();
+    return Http.json(node.adminUri("/mesh/v1/graph")).findValues("work").stream()
+        .mapToInt(calls -> calls.path("inFlight").asInt())
+        .sum();
   }
 }

@@ -16,7 +16,7 @@ final class RemoteCluster {
 
   private final String name;
   private final UpstreamTls tls;
-  
+
   private final List<RemoteIngress> ingresses = new ArrayList<>();
 
   /** The endpoints of each service, in the order of {@link #ingresses}. */
@@ -25,7 +25,7 @@ final class RemoteCluster {
   RemoteCluster(RemoteClusterSettings settings, UpstreamTls tls, RemoteEnvironment environment) {
     this.name = settings.name();
     this.tls = tls;
-    
+
     for (HostPort address : settings.addresses()) {
       ingresses.add(new RemoteIngress(settings, address, tls, environment, this::refresh));
     }

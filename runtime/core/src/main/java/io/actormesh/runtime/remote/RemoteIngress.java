@@ -1,10 +1,10 @@
 package io.actormesh.runtime.remote;
 
-import io.actormesh.runtime.link.Link;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
 import io.actormesh.runtime.config.HostPort;
 import io.actormesh.runtime.config.RemoteClusterSettings;
+import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.http.Exchange;
 import io.actormesh.runtime.link.http.HttpProtocol;
 import io.actormesh.runtime.link.http.ResponseHandler;
@@ -86,7 +86,7 @@ final class RemoteIngress {
             64);
     this.environment = environment;
     this.onChange = onChange;
- this.link = new RemoteLink(this, environment);
+    this.link = new RemoteLink(this, environment);
     this.upstream = environment.transport().upstream(settings);
     this.openedNanos = environment.ticker().nowNanos();
   }
@@ -101,8 +101,8 @@ final class RemoteIngress {
   }
 
   Link link() {
- return link;
- }
+    return link;
+  }
 
   Upstream upstream() {
     return upstream;
@@ -214,7 +214,7 @@ final class RemoteIngress {
       finish();
       if (failure.kind() == UpstreamFailure.Kind.CANCELLED) {
         fail("no response to the health check within " + TIMEOUT.toSeconds() + " s", DOWN_INTERVAL);
- link.failCallsInFlight(label() + " has not responded for " + TIMEOUT.toSeconds() + " s");
+        link.failCallsInFlight(label() + " has not responded for " + TIMEOUT.toSeconds() + " s");
       } else if (failure.kind() == UpstreamFailure.Kind.CONNECT || lastCheckFailed) {
         fail(String.valueOf(failure.getMessage()), DOWN_INTERVAL);
       } else {

@@ -3,36 +3,15 @@ package io.actormesh.runtime.remote;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.EndpointState;
-import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.LimitReached;
-import io.actormesh.runtime.failure.Phase;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.OutboundCall;
-import io.actormesh.runtime.link.RemoteCompletion;
-import io.actormesh.runtime.link.RemoteFailure;
-import io.actormesh.runtime.link.http.Exchange;
-import io.actormesh.runtime.link.http.ResponseHandler;
-import io.actormesh.runtime.link.http.UpstreamFailure;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /** The link to an ingress of another cluster. Each attempt is one HTTP/2 request. Thread-safe. */
 final class RemoteLink implements Link {
@@ -49,7 +28,13 @@ final class RemoteLink implements Link {
   @Override
   public void send(OutboundCall call) {
     EventLoop current = environment.loops().current();
-    RemoteRequest request = new RemoteRequest(call, current == null ? environment.loops().next() : current, ingress, environment, () -> inFlight.remove(call));
+    RemoteRequest request =
+        new RemoteRequest(
+            call,
+            current == null ? environment.loops().next() : current,
+            ingress,
+            environment,
+            () -> inFlight.remove(call));
     ByteBuf payload = requireNonNull(call.takePayload());
     inFlight.put(call, request);
     try {
@@ -68,9 +53,13 @@ final class RemoteLink implements Link {
     }
   }
 
-  /** Fails the calls in flight as possibly started, so that they do not wait for their deadlines. */
+  /**
+   * Fails the calls in flight as possibly started, so that they do not wait for their deadlines.
+   */
   void failCallsInFlight(String detail) {
-    inFlight.values().forEach(request -> execute(request, () -> request.abort(LinkFailure.SILENT, detail)));
+    inFlight
+        .values()
+        .forEach(request -> execute(request, () -> request.abort(LinkFailure.SILENT, detail)));
   }
 
   private static void execute(RemoteRequest request, Runnable task) {
@@ -85,5 +74,4 @@ final class RemoteLink implements Link {
   public LinkState state() {
     return ingress.status().state() == EndpointState.UNAVAILABLE ? LinkState.DOWN : LinkState.UP;
   }
-
 }
