@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 
 /**
  * Compares the CPU time of a gRPC call to a local actor with that of a grpc-java server, with 64
- * calls in flight on one connection. Each server has its own JVM, and an identical client in another
- * JVM. Only the server is measured, excluding its JIT compiler threads. Rounds are interleaved.
+ * calls in flight on one connection. Each server has its own JVM, and an identical client in
+ * another JVM. Only the server is measured, excluding its JIT compiler threads. Rounds are
+ * interleaved.
  *
  * <p>Arguments: seconds per measurement (default 3), number of rounds (default 5), servers (default
  * all).

@@ -40,14 +40,16 @@ enum GrpcServer implements Peer.Transport {
   @Override
   public int serve(int first) throws IOException {
     if (this == GRPC_JAVA) {
-      return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+      return NettyServerBuilder.forAddress(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
           .directExecutor()
           .addService(new EchoService())
           .build()
           .start()
           .getPort();
     }
-    String execution = this == MESH_EVENT_LOOP ? "actormesh.services.echo.execution = event-loop" : "";
+    String execution =
+        this == MESH_EVENT_LOOP ? "actormesh.services.echo.execution = event-loop" : "";
     return MeshNode.builder()
         .config(ConfigFactory.parseString(execution).withFallback(BenchConfig.mesh()))
         .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))

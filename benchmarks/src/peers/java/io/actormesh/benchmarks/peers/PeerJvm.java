@@ -22,7 +22,9 @@ public final class PeerJvm {
   /** The prefix of output lines that are replies to the parent process. */
   static final String REPLY_PREFIX = "> ";
 
-  /** The prefix of a contender's name that denotes a {@link GrpcServer} instead of a {@link Peer}. */
+  /**
+   * The prefix of a contender's name that denotes a {@link GrpcServer} instead of a {@link Peer}.
+   */
   static final String GRPC_PREFIX = "grpc:";
 
   private PeerJvm() {}

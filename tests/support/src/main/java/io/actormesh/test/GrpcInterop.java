@@ -99,7 +99,10 @@ public final class GrpcInterop {
     command.add(JARS + File.separator + "*" + File.pathSeparator + ownLocation());
     command.add(mainClass);
     command.addAll(arguments);
-    return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile())
+        .start();
   }
 
   private static Path ownLocation() throws IOException {

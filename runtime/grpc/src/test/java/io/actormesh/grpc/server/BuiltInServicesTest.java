@@ -116,7 +116,8 @@ class BuiltInServicesTest {
     assertThat(unknown.getOriginalRequest()).isEqualTo(symbol("other"));
     call.halfClose();
     assertThat(call.read()).isNull();
-    Call alpha = client.start("grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", DEFAULT);
+    Call alpha =
+        client.start("grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", DEFAULT);
     assertThat(alpha.send(symbol("other").toByteArray()).finish().replies).hasSize(1);
   }
 

@@ -67,7 +67,8 @@ class GrpcAccessTest {
   }
 
   private static String hash(String key) throws Exception {
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8)));
+    return HexFormat.of()
+        .formatHex(MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8)));
   }
 
   @AfterAll

@@ -162,7 +162,8 @@ class GrpcCallsTest {
   @Test
   void takesTheEntityKeyFromMetadata() throws Exception {
     String name = "names.v1.Names/Name";
-    assertThat(client.start(name, DEFAULT, "mesh-entity-key", "k").send(new byte[0]).finish().replies)
+    assertThat(
+            client.start(name, DEFAULT, "mesh-entity-key", "k").send(new byte[0]).finish().replies)
         .containsExactly("k");
     assertRefused(
         client.start(name, DEFAULT).send(new byte[0]).finish(),
@@ -193,10 +194,14 @@ class GrpcCallsTest {
   @Test
   void rejectsMalformedMissingAndRepeatedMessages() throws Exception {
     assertRefused(
-        client.start("Echo", DEFAULT).send(new byte[] {10, 99}).finish(), Code.INVALID_ARGUMENT, "");
+        client.start("Echo", DEFAULT).send(new byte[] {10, 99}).finish(),
+        Code.INVALID_ARGUMENT,
+        "");
     assertRefused(client.start("Echo", DEFAULT).finish(), Code.INVALID_ARGUMENT, "no message");
     assertRefused(
-        client.start("Echo", DEFAULT).send("").send("").finish(), Code.INVALID_ARGUMENT, "than one");
+        client.start("Echo", DEFAULT).send("").send("").finish(),
+        Code.INVALID_ARGUMENT,
+        "than one");
     assertRefused(client.start("Echo", DEFAULT).read(), Code.DEADLINE_EXCEEDED, "body-timeout");
   }
 

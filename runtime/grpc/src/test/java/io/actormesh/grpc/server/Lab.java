@@ -1,11 +1,11 @@
 package io.actormesh.grpc.server;
 
-import java.util.concurrent.Semaphore;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -31,7 +31,8 @@ class GrpcRequestsTest {
             IngressFixture.settings(streams, true),
             Shop.EXPOSED,
             null,
-            List.of(path("never", () -> completeWithFuture(new CompletableFuture<HttpResponse>()))));
+            List.of(
+                path("never", () -> completeWithFuture(new CompletableFuture<HttpResponse>()))));
   }
 
   @AfterAll
