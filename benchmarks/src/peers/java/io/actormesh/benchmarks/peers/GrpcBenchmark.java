@@ -22,6 +22,9 @@ public final class GrpcBenchmark {
 
   private static final int OUTSTANDING = 64;
 
+  /** The minimum number of warm-up calls. On a busy machine, the JIT compiler can appear idle. */
+  private static final int WARM_UP_CALLS = 400_000;
+
   private record Row(double cpuMicros, double allocated, double perSecond, long failed) {}
 
   private record Contender(
@@ -65,6 +68,10 @@ public final class GrpcBenchmark {
     for (GrpcServer kind : GrpcServer.values()) {
       if (kind == GrpcServer.GRPC_JAVA || names.isEmpty() || names.contains(kind.label())) {
         Contender contender = Contender.start(kind);
+        double calls = 0;
+        while (calls < WARM_UP_CALLS) {
+          calls += Math.max(1, contender.run(seconds).perSecond() * seconds);
+        }
         contender.jvm().warmUp(seconds, () -> contender.run(seconds));
         contenders.add(contender);
       }

@@ -82,7 +82,7 @@ class GrpcAccessTest {
     assertThat(client.start("Chat", DEFAULT).read().code()).isEqualTo(Code.UNAUTHENTICATED);
     assertThat(client.call("Echo", "", "x-api-key", "c").code()).isEqualTo(Code.UNAUTHENTICATED);
     assertThat(client.call("Echo", "text: 'x'", "x-api-key", "a").replies).containsExactly("x");
-    assertThat(LAB.context.toString()).contains("ann");
+    assertThat(LAB.context().toString()).contains("ann");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.actormesh.grpc.server;
 
 import static io.grpc.CallOptions.DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -153,10 +154,10 @@ class GrpcCallsTest {
             .send("text: 'a'")
             .finish();
     assertThat(call.metadata("x-request-id")).isEqualTo("r-1");
-    assertThat(LAB.context.trace().traceId()).isEqualTo(trace);
-    assertThat(LAB.context.priority()).isEqualTo(Priority.HIGH);
-    assertThat(LAB.context.baggage().toString()).contains("acme");
-    assertThat(LAB.context.deadlineNanos() - System.nanoTime()).isLessThan(30_000_000_000L);
+    assertThat(requireNonNull(LAB.context().trace()).traceId()).isEqualTo(trace);
+    assertThat(LAB.context().priority()).isEqualTo(Priority.HIGH);
+    assertThat(LAB.context().baggage().toString()).contains("acme");
+    assertThat(LAB.context().deadlineNanos() - System.nanoTime()).isLessThan(30_000_000_000L);
   }
 
   @Test
@@ -271,7 +272,7 @@ class GrpcCallsTest {
     count.grpc.cancel("test", null);
     await().until(() -> LAB.events.contains("count ended"));
     Call join = client.start("Join", DEFAULT).send("head {}").send("element: 'a'");
-    await().until(() -> LAB.context.operation().equals("join"));
+    await().until(() -> LAB.context().operation().equals("join"));
     join.grpc.cancel("test", null);
     await().until(() -> LAB.events.contains("join failed"));
   }

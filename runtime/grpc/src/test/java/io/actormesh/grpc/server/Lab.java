@@ -3,6 +3,7 @@ package io.actormesh.grpc.server;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -15,6 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /** A service with every kind of operation, which records what happens to its calls. */
 public final class Lab {
@@ -44,7 +46,12 @@ public final class Lab {
   final Queue<String> events = new ConcurrentLinkedQueue<>();
   final AtomicInteger produced = new AtomicInteger();
   final Semaphore unblock = new Semaphore(0);
-  volatile CallContext context;
+  private volatile @Nullable CallContext context;
+
+  /** Returns the context of the latest call. */
+  CallContext context() {
+    return Objects.requireNonNull(context);
+  }
 
   Behavior<Command> create() {
     return Behaviors.receive(
