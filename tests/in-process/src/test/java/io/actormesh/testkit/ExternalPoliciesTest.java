@@ -64,6 +64,7 @@ class ExternalPoliciesTest {
         }
         actormesh.services {
           checked.health { interval = 100 ms, unhealthy-threshold = 2 }
+          connected.health.interval = 100 ms
           shown.throttle.queue = 5
           ejected.balance.algorithm = round-robin
           retried { retry.failures = on, ejection.enabled = off }

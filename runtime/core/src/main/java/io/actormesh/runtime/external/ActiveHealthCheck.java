@@ -10,8 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic health check of one endpoint. The first result takes effect immediately, and later
- * changes require the policy's number of consecutive results. Probes run one at a time.
+ * The periodic health check of one endpoint. A new endpoint is healthy after its first success. All
+ * other changes require the policy's number of consecutive results, because the first probe of a
+ * node that has just started can time out although the endpoint is healthy. Probes run one at a
+ * time.
  */
 final class ActiveHealthCheck {
 
@@ -82,7 +84,7 @@ final class ActiveHealthCheck {
     contraryResults = changed ? contraryResults + 1 : 0;
     int threshold =
         result.isHealthy() ? settings.healthyThreshold() : settings.unhealthyThreshold();
-    if (pending || contraryResults >= threshold) {
+    if ((pending && result.isHealthy()) || contraryResults >= threshold) {
       failure = result.failure();
       pending = false;
       contraryResults = 0;

@@ -135,7 +135,7 @@ final class ExternalEndpoint {
     } else if (instance.state() == ExternalInstance.State.TERMINATING) {
       return info(instance, EndpointState.SERVING, "draining");
     } else if (check != null && check.isPending()) {
-      return info(instance, EndpointState.SERVING, "waiting for the first health check");
+      return info(instance, EndpointState.SERVING, "no health check has passed yet");
     } else if (instance.weight() == 0) {
       return info(instance, EndpointState.SERVING, "weight is 0");
     }
