@@ -43,7 +43,8 @@ public final class HttpServers {
   private HttpServers() {}
 
   public static void main(String[] arguments) throws Exception {
-    System.out.println("ready " + (arguments[0].equals("proxy") ? proxy(arguments[1]) : start(arguments[0])));
+    System.out.println(
+        "ready " + (arguments[0].equals("proxy") ? proxy(arguments[1]) : start(arguments[0])));
     awaitParentExit();
     System.exit(0);
   }
@@ -79,7 +80,9 @@ public final class HttpServers {
         """;
     return ports(
         MeshNode.builder()
-            .config(ConfigFactory.parseString(routes.formatted(upstreamPort)).withFallback(BenchConfig.mesh()))
+            .config(
+                ConfigFactory.parseString(routes.formatted(upstreamPort))
+                    .withFallback(BenchConfig.mesh()))
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
             .start());
   }

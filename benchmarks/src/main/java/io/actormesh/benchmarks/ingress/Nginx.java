@@ -81,7 +81,14 @@ final class Nginx {
             """
                 .formatted(upstream, plain, http2));
     Process process =
-        new ProcessBuilder(program().orElseThrow().toString(), "-e", "stderr", "-p", folder.toString(), "-c", settings.toString())
+        new ProcessBuilder(
+                program().orElseThrow().toString(),
+                "-e",
+                "stderr",
+                "-p",
+                folder.toString(),
+                "-c",
+                settings.toString())
             .inheritIO()
             .start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));

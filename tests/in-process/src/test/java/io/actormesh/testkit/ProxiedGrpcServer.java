@@ -1,27 +1,27 @@
 package io.actormesh.testkit;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import io.actormesh.runtime.link.LinkLoops;
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2Headers;
-import java.net.InetSocketAddress;
-import io.actormesh.runtime.link.LinkLoops;
-import java.util.List;
-import io.netty.util.ReferenceCountUtil;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * An HTTP/2 service behind the proxy. It echoes the body and the trailers of a request, unless the
@@ -43,9 +43,13 @@ final class ProxiedGrpcServer {
                 initializer(
                     channel -> {
                       loops.add(channel);
-                      channel.pipeline().addLast(
-                          Http2FrameCodecBuilder.forServer().build(),
-                          new Http2MultiplexHandler(initializer(stream -> stream.pipeline().addLast(new StreamHandler()))));
+                      channel
+                          .pipeline()
+                          .addLast(
+                              Http2FrameCodecBuilder.forServer().build(),
+                              new Http2MultiplexHandler(
+                                  initializer(
+                                      stream -> stream.pipeline().addLast(new StreamHandler()))));
                     }))
             .bind("127.0.0.1", 0)
             .sync()

@@ -1,25 +1,23 @@
 package io.actormesh.testkit;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.net.InetAddress;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Locale;
-import java.io.OutputStream;
-import java.util.Set;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** An HTTP service behind the proxy. The last segment of the path selects its behavior. */
 final class ProxiedServer implements AutoCloseable {
@@ -33,7 +31,7 @@ final class ProxiedServer implements AutoCloseable {
   final AtomicInteger aborted = new AtomicInteger();
   private final Set<String> dropped = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   ProxiedServer() throws IOException {
     server.setExecutor(threads);
@@ -52,7 +50,11 @@ final class ProxiedServer implements AutoCloseable {
     try {
       switch (path.substring(path.lastIndexOf('/') + 1)) {
         case "echo" -> echo(http);
-        case "count" -> reply(http, 200, Long.toString(http.getRequestBody().transferTo(OutputStream.nullOutputStream())));
+        case "count" ->
+            reply(
+                http,
+                200,
+                Long.toString(http.getRequestBody().transferTo(OutputStream.nullOutputStream())));
         case "drop-once" -> dropOnce(http, target);
         case "hang" -> new CountDownLatch(1).await();
         case "endless" -> endless(http);
@@ -70,7 +72,13 @@ final class ProxiedServer implements AutoCloseable {
         }
         default -> {
           StringBuilder seen = new StringBuilder(target).append('\n');
-          http.getRequestHeaders().forEach((name, values) -> seen.append(name.toLowerCase(Locale.ROOT)).append('=').append(String.join(",", values)).append('\n'));
+          http.getRequestHeaders()
+              .forEach(
+                  (name, values) ->
+                      seen.append(name.toLowerCase(Locale.ROOT))
+                          .append('=')
+                          .append(String.join(",", values))
+                          .append('\n'));
           reply(http, 200, seen.toString());
         }
       }

@@ -1,44 +1,42 @@
 package io.actormesh.testkit;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.apache.pekko.util.ByteString;
-import java.util.concurrent.CompletableFuture;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import java.time.Duration;
-import io.actormesh.runtime.link.http.Exchange;
-import java.nio.file.Files;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.grpc.GrpcHeaders;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http.HttpHeaders;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.link.http.Exchange;
 import io.actormesh.runtime.link.http.HttpProtocol;
 import io.actormesh.runtime.link.http.HttpTransport;
-import io.actormesh.runtime.link.LinkLoops;
-import java.util.Map;
-import io.actormesh.testkit.MeshCluster;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import io.actormesh.runtime.link.http.ResponseHandler;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 import io.actormesh.runtime.link.http.StreamedBody;
-import org.reactivestreams.Subscriber;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.call.Ticker;
-import io.actormesh.test.UnusedPorts;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.link.http.UpstreamSettings;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.actormesh.test.GrpcInterop;
+import io.actormesh.test.UnusedPorts;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.stream.javadsl.AsPublisher;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Subscriber;
 
 /** Tests the ingress's routes to external gRPC services. */
 class ProxyGrpcTest {
@@ -71,7 +69,8 @@ class ProxyGrpcTest {
   }
 
   /** A call that collects the whole response. */
-  private static final class GrpcCall extends CompletableFuture<UpstreamResponse> implements ResponseHandler {
+  private static final class GrpcCall extends CompletableFuture<UpstreamResponse>
+      implements ResponseHandler {
 
     private final Exchange exchange;
 
@@ -83,8 +82,19 @@ class ProxyGrpcTest {
       int port = target.node(0).httpPort().orElseThrow();
       exchange =
           new HttpTransport(loops, Ticker.system(), Runnable::run)
-              .upstream(new UpstreamSettings("127.0.0.1", port, HttpProtocol.HTTP_2, null, Duration.ofSeconds(15)))
-              .send(new UpstreamRequest("POST", "/shop.Cart/" + method, headers, ByteString.fromString("hi"), body, false, 1 << 20), this);
+              .upstream(
+                  new UpstreamSettings(
+                      "127.0.0.1", port, HttpProtocol.HTTP_2, null, Duration.ofSeconds(15)))
+              .send(
+                  new UpstreamRequest(
+                      "POST",
+                      "/shop.Cart/" + method,
+                      headers,
+                      ByteString.fromString("hi"),
+                      body,
+                      false,
+                      1 << 20),
+                  this);
     }
 
     HttpHeaders status() throws Exception {
@@ -113,7 +123,10 @@ class ProxyGrpcTest {
         new StreamedBody() {
           @Override
           public void subscribe(Subscriber<? super ByteString> subscriber) {
-            Source.single(ByteString.fromString("body")).runWith(Sink.<ByteString>asPublisher(AsPublisher.WITHOUT_FANOUT), mesh.node(0).system()).subscribe(subscriber);
+            Source.single(ByteString.fromString("body"))
+                .runWith(
+                    Sink.<ByteString>asPublisher(AsPublisher.WITHOUT_FANOUT), mesh.node(0).system())
+                .subscribe(subscriber);
           }
 
           @Override
@@ -153,7 +166,9 @@ class ProxyGrpcTest {
 
     assertThat(status.get("grpc-status")).isEqualTo("14");
     assertThat(status.get("grpc-retry-pushback-ms")).isEqualTo("-1");
-    assertThat(server.requests).filteredOn(head -> head.path().toString().endsWith("/Reset")).hasSize(1);
+    assertThat(server.requests)
+        .filteredOn(head -> head.path().toString().endsWith("/Reset"))
+        .hasSize(1);
   }
 
   @Test
@@ -165,7 +180,8 @@ class ProxyGrpcTest {
 
   @Test
   void drainEndsAnOpenStreamWithAStatus() throws Exception {
-    try (MeshCluster draining = MeshCluster.builder().nodes(1).config(CONFIG.formatted(server.port)).start()) {
+    try (MeshCluster draining =
+        MeshCluster.builder().nodes(1).config(CONFIG.formatted(server.port)).start()) {
       GrpcCall call = new GrpcCall(draining, "Quiet", "", subscriber -> {});
       await().until(() -> server.openStreams.get() == 1);
 
@@ -192,11 +208,18 @@ class ProxyGrpcTest {
         """;
     Path serverLog = Path.of("target", "interop-server.log");
     Process interop = GrpcInterop.startServer(port, serverLog);
-    try (MeshCluster proxy = MeshCluster.builder().nodes(1).config(config.formatted(port)).start()) {
-      await().atMost(Duration.ofMinutes(1)).until(() -> Files.readString(serverLog).contains("Server started"));
+    try (MeshCluster proxy =
+        MeshCluster.builder().nodes(1).config(config.formatted(port)).start()) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.readString(serverLog).contains("Server started"));
       Map<String, String> results =
-          GrpcInterop.runClient(proxy.node(0).httpPort().orElseThrow(), GrpcInterop.CASES, Path.of("target", "interop-proxy.log"));
-      assertThat(results).allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
+          GrpcInterop.runClient(
+              proxy.node(0).httpPort().orElseThrow(),
+              GrpcInterop.CASES,
+              Path.of("target", "interop-proxy.log"));
+      assertThat(results)
+          .allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
     } finally {
       interop.destroyForcibly();
     }

@@ -1,33 +1,33 @@
 package io.actormesh.testkit;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.io.ByteArrayInputStream;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
+import java.net.InetAddress;
 import io.actormesh.testkit.MeshCluster;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.Random;
-import java.net.Socket;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.actormesh.test.UnusedPorts;
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import io.actormesh.test.UnusedPorts;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ingress's routes to external HTTP services. */
 class ProxyHttpTest {
@@ -58,7 +58,8 @@ class ProxyHttpTest {
         stream.write-timeout = 2 s
       }
       """;
-  private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @TempDir static Path folder;
   private static ProxiedServer server;
@@ -70,7 +71,8 @@ class ProxyHttpTest {
     mesh =
         MeshCluster.builder()
             .nodes(1)
-            .config(CONFIG.formatted(server.port(), UnusedPorts.next(), folder.resolve("access.log")))
+            .config(
+                CONFIG.formatted(server.port(), UnusedPorts.next(), folder.resolve("access.log")))
             .environment(index -> Map.of("CI_KEY", "secret"))
             .start();
   }
@@ -82,9 +84,11 @@ class ProxyHttpTest {
   }
 
   private static Socket open(String head) throws IOException {
-    Socket socket = new Socket("127.0.0.1", mesh.node(0).httpPort().orElseThrow());
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), mesh.node(0).httpPort().orElseThrow());
     socket.setSoTimeout(20_000);
-    write(socket, head.strip().replace("\n", "\r\n") + "\r\nHost: shop.test\r\nConnection: close\r\n\r\n");
+    write(
+        socket,
+        head.strip().replace("\n", "\r\n") + "\r\nHost: shop.test\r\nConnection: close\r\n\r\n");
     return socket;
   }
 
@@ -112,7 +116,10 @@ class ProxyHttpTest {
 
   @Test
   void routesByTheLongestPrefixAndKeepsTheEncoding() throws Exception {
-    assertThat(send("GET /billing/a%2Fb/%3a?q=%20+x&y")).contains("\n/a%2Fb/%3a?q=%20+x&y\n", "x-forwarded-prefix=/billing\n", "\nhost=127.0.0.1:" + server.port());
+    assertThat(send("GET /billing/a%2Fb/%3a?q=%20+x&y"))
+        .contains(
+            "\n/a%2Fb/%3a?q=%20+x&y\n",
+            "x-forwarded-prefix=/billing\n", "\nhost=127.0.0.1:" + server.port());
     assertThat(send("GET /billing?q")).contains("\n/?q\n");
     assertThat(send("GET /%62illing/a")).contains("\n/a\n");
     assertThat(send("GET http://shop.test/billing/a?b")).contains("\n/a?b\n");
@@ -123,16 +130,29 @@ class ProxyHttpTest {
   @Test
   void replacesIdentityAndForwardingHeadersAndRemovesHopByHopHeaders() throws Exception {
     String[] forged = {
-      "Mesh-Identity: forged", "Mesh_Identity: forged", "X-Forwarded-For: forged",
-      "X-Forwarded-Host: forged", "Forwarded: for=forged", "X-Original-URL: /forged",
-      "Connection: X-Hop, X-Forwarded-For", "X-Hop: forged", "Proxy-Authorization: forged",
-      "X-Request-Id: r1", "X-Kept: yes",
+      "Mesh-Identity: forged",
+      "Mesh_Identity: forged",
+      "X-Forwarded-For: forged",
+      "X-Forwarded-Host: forged",
+      "Forwarded: for=forged",
+      "X-Original-URL: /forged",
+      "Connection: X-Hop, X-Forwarded-For",
+      "X-Hop: forged",
+      "Proxy-Authorization: forged",
+      "X-Request-Id: r1",
+      "X-Kept: yes",
       "traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
     };
 
     assertThat(send("GET /billing/a", forged))
         .doesNotContain("forged", "mesh-identity", "b7ad6b7169203331")
-        .contains("x-kept=yes", "x-forwarded-for=127.0.0.1\n", "x-forwarded-host=shop.test\n", "x-forwarded-proto=http\n", "x-request-id=r1", "traceparent=00-0af7651916cd43dd8448eb211c80319c-");
+        .contains(
+            "x-kept=yes",
+            "x-forwarded-for=127.0.0.1\n",
+            "x-forwarded-host=shop.test\n",
+            "x-forwarded-proto=http\n",
+            "x-request-id=r1",
+            "traceparent=00-0af7651916cd43dd8448eb211c80319c-");
     assertThat(send("GET /billing/a", "X-API-Key: secret", "Mesh-Identity: forged"))
         .containsPattern("mesh-identity=\\S*ci\n")
         .doesNotContain("forged", "secret");
@@ -149,13 +169,32 @@ class ProxyHttpTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/billing/admin/x", "/billing//admin/x", "/billing/%61dmin/x", "/billing/admin%2Fx", "/billing/admin;a=b/x", "/billing/ADMIN/x", "/billing/admin%5Cx", "/billing/admin", "/billing/a/../admin/x"})
+  @ValueSource(
+      strings = {
+        "/billing/admin/x",
+        "/billing//admin/x",
+        "/billing/%61dmin/x",
+        "/billing/admin%2Fx",
+        "/billing/admin;a=b/x",
+        "/billing/ADMIN/x",
+        "/billing/admin%5Cx",
+        "/billing/admin",
+        "/billing/a/../admin/x"
+      })
   void denyRuleCoversOtherSpellingsOfAPath(String path) throws Exception {
     assertThat(send("GET " + path)).startsWith("HTTP/1.1 401");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/slow/a/../b", "/slow/..%2Fb", "/slow/..;/b", "/slow/%252e%252e/b", "/slow/..%5Cb", "/slow/a%00"})
+  @ValueSource(
+      strings = {
+        "/slow/a/../b",
+        "/slow/..%2Fb",
+        "/slow/..;/b",
+        "/slow/%252e%252e/b",
+        "/slow/..%5Cb",
+        "/slow/a%00"
+      })
   void rejectsPathsThatCouldLeaveThePrefix(String path) throws Exception {
     assertThat(send("GET " + path)).startsWith("HTTP/1.1 400").contains("dot segment");
   }
@@ -169,34 +208,56 @@ class ProxyHttpTest {
 
   @Test
   void explainsWhyWebSocketsAndGrpcAreNotForwarded() throws Exception {
-    assertThat(send("GET /billing/a", "Upgrade: websocket")).startsWith("HTTP/1.1 400").contains("WebSocket upgrades are not supported");
-    assertThat(send("POST /billing/a", "Content-Type: application/grpc")).startsWith("HTTP/1.1 400").contains("grpc-service");
+    assertThat(send("GET /billing/a", "Upgrade: websocket"))
+        .startsWith("HTTP/1.1 400")
+        .contains("WebSocket upgrades are not supported");
+    assertThat(send("POST /billing/a", "Content-Type: application/grpc"))
+        .startsWith("HTTP/1.1 400")
+        .contains("grpc-service");
   }
 
   @Test
   void repeatsOnlyIdempotentRequestsWhoseBodyCanBeReplayed() throws Exception {
-    assertThat(sendLateBody("PUT /flaky/1/drop-once", "again")).startsWith("HTTP/1.1 200").endsWith("again");
-    assertThat(sendLateBody("PUT /flaky/2/drop-once", "x".repeat(200_000))).startsWith("HTTP/1.1 502");
-    assertThat(send("POST /flaky/3/drop-once")).startsWith("HTTP/1.1 520").contains("\"maybe\"").doesNotContain("Retry-After");
-    assertThat(server.requests).containsOnlyOnce("PUT /flaky/2/drop-once", "POST /flaky/3/drop-once");
+    assertThat(sendLateBody("PUT /flaky/1/drop-once", "again"))
+        .startsWith("HTTP/1.1 200")
+        .endsWith("again");
+    assertThat(sendLateBody("PUT /flaky/2/drop-once", "x".repeat(200_000)))
+        .startsWith("HTTP/1.1 502");
+    assertThat(send("POST /flaky/3/drop-once"))
+        .startsWith("HTTP/1.1 520")
+        .contains("\"maybe\"")
+        .doesNotContain("Retry-After");
+    assertThat(server.requests)
+        .containsOnlyOnce("PUT /flaky/2/drop-once", "POST /flaky/3/drop-once");
     assertThat(send("POST /down")).startsWith("HTTP/1.1 503").contains("\"no\"", "Retry-After");
   }
 
   @Test
   void deadlineStartsAtTheEndOfTheRequestBody() throws Exception {
     assertThat(send("GET /slow/hang")).startsWith("HTTP/1.1 504");
-    assertThat(sendLateBody("POST /slow/hang", "x")).startsWith("HTTP/1.1 520").contains("MESH-DEADLINE");
+    assertThat(sendLateBody("POST /slow/hang", "x"))
+        .startsWith("HTTP/1.1 520")
+        .contains("MESH-DEADLINE");
 
     // The upload outlasts the deadline, and ends only at body-timeout.
-    assertThat(read(open("PUT /slow/count HTTP/1.1\nContent-Length: 1"))).startsWith("HTTP/1.1 408").contains("body-timeout");
+    assertThat(read(open("PUT /slow/count HTTP/1.1\nContent-Length: 1")))
+        .startsWith("HTTP/1.1 408")
+        .contains("body-timeout");
   }
 
   @Test
   void streamsBodiesThatExceedMaxBody() throws Exception {
     byte[] body = new byte[8 << 20];
     new Random(1).nextBytes(body);
-    for (var publisher : List.of(BodyPublishers.ofByteArray(body), BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)))) {
-      HttpRequest request = HttpRequest.newBuilder(mesh.uri("/billing/echo")).expectContinue(true).POST(publisher).build();
+    for (var publisher :
+        List.of(
+            BodyPublishers.ofByteArray(body),
+            BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)))) {
+      HttpRequest request =
+          HttpRequest.newBuilder(mesh.uri("/billing/echo"))
+              .expectContinue(true)
+              .POST(publisher)
+              .build();
       assertThat(HTTP.send(request, BodyHandlers.ofByteArray()).body()).isEqualTo(body);
     }
   }
@@ -208,14 +269,25 @@ class ProxyHttpTest {
       await().until(() -> server.aborted.get() == 1);
       assertThat(server.written.get()).isLessThan(64 << 20);
     }
-    await().untilAsserted(() -> assertThat(Files.readAllLines(folder.resolve("access.log")))
-        .anySatisfy(line -> assertThat(line).contains("\"stalled\"", "\"/billing/*\"", "\"billing\"", "write-timeout")));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Files.readAllLines(folder.resolve("access.log")))
+                    .anySatisfy(
+                        line ->
+                            assertThat(line)
+                                .contains(
+                                    "\"stalled\"",
+                                    "\"/billing/*\"",
+                                    "\"billing\"",
+                                    "write-timeout")));
   }
 
   @Test
   void truncatedResponseStaysTruncated() {
     HttpRequest request = HttpRequest.newBuilder(mesh.uri("/billing/truncated")).build();
-    assertThatThrownBy(() -> HTTP.send(request, BodyHandlers.discarding())).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> HTTP.send(request, BodyHandlers.discarding()))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
@@ -232,14 +304,24 @@ class ProxyHttpTest {
         ]
         """;
     assertThatThrownBy(() -> MeshCluster.builder().nodes(1).config(config).start())
-        .hasMessageContainingAll("proxy[0].prefix", "Did you mean billing?", "duplicates", "proxy[2].strip", "proxy[3].strip-prefix", "exactly one of");
+        .hasMessageContainingAll(
+            "proxy[0].prefix",
+            "Did you mean billing?",
+            "duplicates",
+            "proxy[2].strip",
+            "proxy[3].strip-prefix",
+            "exactly one of");
   }
 
   @Test
   void examplesOfTheManualStartANode() throws Exception {
     String page = Files.readString(Path.of("../../docs/how-to/proxy-external-services.md"));
     String config =
-        Pattern.compile("(?s)```hocon\n(.*?)```").matcher(page).results().map(block -> block.group(1)).collect(Collectors.joining())
+        Pattern.compile("(?s)```hocon\n(.*?)```")
+            .matcher(page)
+            .results()
+            .map(block -> block.group(1))
+            .collect(Collectors.joining())
             .replaceAll("10\\.0\\.0\\.\\d+:\\d+", "127.0.0.1:" + server.port());
     try (MeshCluster example = MeshCluster.builder().nodes(1).config(config).start()) {
       HttpRequest request = HttpRequest.newBuilder(example.uri("/billing/invoices/7")).build();

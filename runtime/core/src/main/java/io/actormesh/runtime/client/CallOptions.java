@@ -1,11 +1,11 @@
 package io.actormesh.runtime.client;
 
-import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +115,20 @@ public record CallOptions(
    */
   @ApiStatus.Internal
   public CallOptions withDeadline(Duration newDeadline) {
-    return new CallOptions(newDeadline, priority, caller, trace, identity, flow, route, baggage, session, inline, report, messageBytes, entityKey);
+    return new CallOptions(
+        newDeadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        entityKey);
   }
 
   /** Returns a copy of these options with the given entity key. */

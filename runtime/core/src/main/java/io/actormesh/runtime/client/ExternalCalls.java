@@ -2,13 +2,12 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.client.limit.RemainingQuota;
-import org.jetbrains.annotations.ApiStatus;
-import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.RouteDecisionSampler;
+import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.CallerLimits;
+import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.client.limit.ServiceBulkhead;
 import io.actormesh.runtime.client.quota.CallerQuotas;
 import io.actormesh.runtime.client.waiting.DiscoveryWait;
@@ -21,6 +20,7 @@ import io.actormesh.throttle.RemoteAdmissionLevel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

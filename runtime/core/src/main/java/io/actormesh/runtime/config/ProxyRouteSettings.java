@@ -1,10 +1,11 @@
 package io.actormesh.runtime.config;
 
-import org.jetbrains.annotations.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * An element of {@code actormesh.ingress.proxy}, which routes requests to an external service.
  *
@@ -19,7 +20,12 @@ import java.util.TreeSet;
  */
 @ApiStatus.Internal
 public record ProxyRouteSettings(
-    String key, String prefix, boolean grpc, String service, boolean stripPrefix, boolean preserveHost) {
+    String key,
+    String prefix,
+    boolean grpc,
+    String service,
+    boolean stripPrefix,
+    boolean preserveHost) {
 
   private static final String PREFIX = "prefix";
   private static final String GRPC_SERVICE = "grpc-service";

@@ -105,8 +105,7 @@ public final class AttachedRequest {
   public CallOptions callOptions() {
     IngressWiring wiring = context.wiring();
     if (exchange.session == null) {
-      exchange.session =
-          HttpSession.of(http(), route.session(wiring), wiring.random());
+      exchange.session = HttpSession.of(http(), route.session(wiring), wiring.random());
     }
     Duration left = exchange.remainingTime(timeout, wiring.ticker().nowNanos());
     Duration max = context.settings().requests().maxDeadline();

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress;
 
-import io.actormesh.runtime.policy.SessionPolicy;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.policy.SessionPolicy;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress;
 
-import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.auth.AccessRules;

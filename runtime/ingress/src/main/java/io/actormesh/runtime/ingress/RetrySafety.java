@@ -40,7 +40,8 @@ final class RetrySafety {
     }
     boolean retried =
         RetryStatuses.invitesRetry(problem.status())
-            || (RetryStatuses.isRetried(problem.status()) && isInScope(route.gateway(gateway), route.service()));
+            || (RetryStatuses.isRetried(problem.status())
+                && isInScope(route.gateway(gateway), route.service()));
     return retried ? problem.withUnknownOutcome() : problem;
   }
 

@@ -1,18 +1,18 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.ingress.IngressExtension;
-import io.actormesh.runtime.ingress.proxy.ProxyExtension;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.CallGateway;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.Ingress;
+import io.actormesh.runtime.ingress.IngressExtension;
 import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.IngressWiring;
 import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.cluster.Exports;
+import io.actormesh.runtime.ingress.proxy.ProxyExtension;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.remote.ExportState;

@@ -116,7 +116,12 @@ public record NodePlan(
       for (ExposedService<?> exposedService : exposed) {
         ExposureFindings.check(exposedService, declared, findings);
       }
-      findings.addAll(Ingress.check(settings.ingress().security(), exposed, !httpRoutes.isEmpty(), settings.ingress().proxy()));
+      findings.addAll(
+          Ingress.check(
+              settings.ingress().security(),
+              exposed,
+              !httpRoutes.isEmpty(),
+              settings.ingress().proxy()));
     }
     ProxyFindings.check(settings.ingress(), !httpRoutes.isEmpty(), findings);
     if (!httpRoutes.isEmpty()) {

@@ -4,6 +4,7 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+
 /** Reports proxy routes that can have no effect, or that hide other routes. */
 final class ProxyFindings {
 

@@ -1,14 +1,15 @@
 package io.actormesh.runtime.link.http;
 
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.buffer.ByteBuf;
-import org.apache.pekko.util.ByteString;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
+
 /**
  * The protocol-independent state of one request and its response. The state is confined to the
  * event loop of the pool.
@@ -88,8 +89,8 @@ final class ClientExchange implements Exchange {
   }
 
   /**
-   * Sends the request on another connection or stream. Returns false if its body cannot be replayed or it
-   * has already been resent.
+   * Sends the request on another connection or stream. Returns false if its body cannot be replayed
+   * or it has already been resent.
    */
   boolean tryResend(boolean mayHaveStarted) {
     if (resent || ended || !isReplayable()) {

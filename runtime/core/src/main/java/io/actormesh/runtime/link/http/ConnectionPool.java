@@ -1,18 +1,19 @@
 package io.actormesh.runtime.link.http;
 
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.function.Consumer;
 import java.util.Deque;
-import io.netty.channel.EventLoop;
 import java.util.HashSet;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import javax.net.ssl.SSLContext;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
 /** The connections of one upstream on one event loop. Used only on that loop. */
 final class ConnectionPool {
 
@@ -147,7 +148,8 @@ final class ConnectionPool {
       long now = upstream.nowNanos();
       if (next.isAvailable()
           && !next.isExpired(now)
-          && ((exchange.isRepeatable() && exchange.request().stream() == null) || next.idleNanos(now) < SAFE_IDLE_NANOS)) {
+          && ((exchange.isRepeatable() && exchange.request().stream() == null)
+              || next.idleNanos(now) < SAFE_IDLE_NANOS)) {
         return next;
       }
       next.retire();
@@ -163,7 +165,8 @@ final class ConnectionPool {
       }
       connection.start(waiting.remove());
     }
-    while (canGrow() && connecting < (expectsHttp2 ? Math.min(1, waiting.size()) : waiting.size())) {
+    while (canGrow()
+        && connecting < (expectsHttp2 ? Math.min(1, waiting.size()) : waiting.size())) {
       connect(failure -> {});
     }
   }

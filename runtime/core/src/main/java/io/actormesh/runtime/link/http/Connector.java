@@ -1,23 +1,23 @@
 package io.actormesh.runtime.link.http;
 
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import java.util.function.Consumer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import javax.net.ssl.SSLContext;
-import io.netty.util.concurrent.ScheduledFuture;
-import io.netty.handler.ssl.SslHandler;
-import java.util.concurrent.TimeUnit;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection attempt: name resolution, the TCP and TLS handshakes, and the HTTP/2 preface. The

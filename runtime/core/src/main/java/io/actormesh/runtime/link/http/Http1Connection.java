@@ -1,10 +1,12 @@
 package io.actormesh.runtime.link.http;
 
-import org.apache.pekko.util.ByteString;
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -15,15 +17,13 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequestEncoder;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.handler.codec.http.LastHttpContent;
-import org.jspecify.annotations.Nullable;
-import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.HttpResponse;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 connection, which carries one exchange at a time. Used only on its event loop. */
 final class Http1Connection extends ChannelInboundHandlerAdapter implements PooledConnection, Wire {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.link.http;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpResponseDecoder;
+
 /** A response decoder that knows the request method and can detect unsolicited bytes. */
 final class Http1Decoder extends HttpResponseDecoder {
 

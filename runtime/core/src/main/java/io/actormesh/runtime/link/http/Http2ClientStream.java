@@ -1,20 +1,21 @@
 package io.actormesh.runtime.link.http;
 
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.buffer.ByteBuf;
-import org.apache.pekko.util.ByteString;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import java.util.Map;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
-import io.netty.buffer.Unpooled;
+
 /** The HTTP/2 stream of one exchange. Used only on its event loop. */
 final class Http2ClientStream implements Wire {
 

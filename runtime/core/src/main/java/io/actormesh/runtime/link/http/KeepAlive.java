@@ -1,8 +1,9 @@
 package io.actormesh.runtime.link.http;
 
-import io.netty.util.AsciiString;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import java.util.concurrent.TimeUnit;
+
 /** The idle timeout of HTTP/1.1 connections. */
 final class KeepAlive {
 

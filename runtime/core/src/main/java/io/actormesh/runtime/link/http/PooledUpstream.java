@@ -1,22 +1,23 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import io.netty.channel.EventLoop;
 import java.util.concurrent.Executor;
-import java.net.InetAddress;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import io.actormesh.runtime.link.LinkLoops;
-import java.util.List;
-import java.util.Map;
-import io.netty.util.NetUtil;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.RejectedExecutionException;
-import io.actormesh.runtime.call.Ticker;
-import java.net.UnknownHostException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** An upstream with one connection pool per event loop. */
 final class PooledUpstream implements Upstream {
 

@@ -1,18 +1,19 @@
 package io.actormesh.runtime.link.http;
 
-import io.netty.util.AsciiString;
-import java.util.function.BiConsumer;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
-import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+
 /** Validates the head of a request, and converts it to HTTP/1.1 or HTTP/2 headers. */
 final class RequestHeads {
 
@@ -161,7 +162,9 @@ final class RequestHeads {
     return !text.isEmpty() && HttpHeaderValidationUtil.validateToken(text) < 0;
   }
 
-  /** Uses a deprecated constructor, because its replacement is missing from older Netty versions. */
+  /**
+   * Uses a deprecated constructor, because its replacement is missing from older Netty versions.
+   */
   @SuppressWarnings("deprecation")
   private static HttpHeaders newUnvalidatedHeaders() {
     return new DefaultHttpHeaders(false);

@@ -1,12 +1,13 @@
 package io.actormesh.runtime.link.http;
 
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.util.ByteString;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
+
 /**
  * Writes a streamed request body. It requests the next chunk only after the previous one has been
  * written to the socket, so at most one chunk is buffered.

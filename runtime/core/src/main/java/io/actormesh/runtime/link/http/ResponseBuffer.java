@@ -1,8 +1,9 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.Arrays;
 import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
 import org.apache.pekko.util.ByteString;
+
 /**
  * The response bytes that have been received but not delivered. They are copied to one array, so
  * that many small frames take no more memory than a large one.

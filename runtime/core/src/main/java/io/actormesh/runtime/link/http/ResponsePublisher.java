@@ -1,15 +1,18 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.ArrayList;
-import org.apache.pekko.util.ByteString;
-import java.util.function.Consumer;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
-/** Publishes a response body from the exchange's buffer. Its state is confined to the event loop. */
+
+/**
+ * Publishes a response body from the exchange's buffer. Its state is confined to the event loop.
+ */
 final class ResponsePublisher implements ResponseStream, Subscription {
 
   private final ClientExchange exchange;

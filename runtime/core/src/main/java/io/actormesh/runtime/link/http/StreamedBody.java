@@ -5,7 +5,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import org.apache.pekko.util.ByteString;
 import org.reactivestreams.Publisher;
 
-/** A request or response body that is streamed with backpressure. It has one subscriber at a time. */
+/**
+ * A request or response body that is streamed with backpressure. It has one subscriber at a time.
+ */
 public interface StreamedBody extends Publisher<ByteString> {
 
   /**

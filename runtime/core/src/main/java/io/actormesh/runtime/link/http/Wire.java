@@ -1,8 +1,9 @@
 package io.actormesh.runtime.link.http;
 
-import org.apache.pekko.util.ByteString;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpHeaders;
+import org.apache.pekko.util.ByteString;
+
 /** The HTTP/1.1 connection or HTTP/2 stream of one exchange. Used only on its event loop. */
 interface Wire {
 

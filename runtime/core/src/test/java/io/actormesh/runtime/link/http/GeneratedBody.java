@@ -1,16 +1,15 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.util.ByteString;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import java.time.Duration;
-import io.netty.handler.codec.http.HttpHeaders;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.util.ByteString;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
 
 /** A request body of 64 KiB chunks that counts how many have been requested. */
 final class GeneratedBody implements StreamedBody {

@@ -1,27 +1,27 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import io.actormesh.test.UnusedPorts;
-import org.junit.jupiter.params.provider.ValueSource;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import java.net.InetAddress;
 import static io.actormesh.runtime.link.http.Reply.request;
 import static io.actormesh.runtime.link.http.Reply.send;
 import static io.actormesh.runtime.link.http.Reply.streaming;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.sun.net.httpserver.HttpServer;
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.actormesh.test.UnusedPorts;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class Http1UpstreamTest {
 
@@ -33,7 +33,7 @@ class Http1UpstreamTest {
 
   @Test
   void reusesOneConnectionToAServerThatIsFoundByName() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     Set<InetSocketAddress> clients = ConcurrentHashMap.newKeySet();
     server.createContext(
         "/",
@@ -50,7 +50,8 @@ class Http1UpstreamTest {
     int port = server.getAddress().getPort();
     Upstream upstream =
         fixture.transport.upstream(
-            new UpstreamSettings("localhost", port, HttpProtocol.HTTP_1, null, UpstreamFixture.CONNECT_TIMEOUT));
+            new UpstreamSettings(
+                "localhost", port, HttpProtocol.HTTP_1, null, UpstreamFixture.CONNECT_TIMEOUT));
 
     for (String body : List.of("one", "", "x".repeat(300_000))) {
       Reply reply = send(upstream, request("POST", "/echo", body));
@@ -114,7 +115,9 @@ class Http1UpstreamTest {
             peer -> {
               while (true) {
                 peer.readHead();
-                peer.write("HTTP/1.1 200 OK\r\nKeep-Alive: timeout=6\r\nContent-Length: 1\r\n\r\n" + peer.number());
+                peer.write(
+                    "HTTP/1.1 200 OK\r\nKeep-Alive: timeout=6\r\nContent-Length: 1\r\n\r\n"
+                        + peer.number());
               }
             });
 
@@ -146,13 +149,20 @@ class Http1UpstreamTest {
   void reportsMalformedTruncatedAndOversizedResponses() throws Exception {
     Map<String, Kind> responses =
         Map.of(
-            "SSH-2.0-OpenSSH\r\n\r\n", Kind.PROTOCOL,
-            "HTTP/1.1 101 Switching Protocols\r\n\r\n", Kind.PROTOCOL,
-            "HTTP/1.1 200 OK\r\nA: " + "a".repeat(70_000) + "\r\n\r\n", Kind.PROTOCOL,
-            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", Kind.PROTOCOL,
-            "HTTP/1.1 200 OK\r\nContent-Le", Kind.CONNECTION_LOST,
-            "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nshort", Kind.CONNECTION_LOST,
-            "HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(2 << 20), Kind.TOO_LARGE);
+            "SSH-2.0-OpenSSH\r\n\r\n",
+            Kind.PROTOCOL,
+            "HTTP/1.1 101 Switching Protocols\r\n\r\n",
+            Kind.PROTOCOL,
+            "HTTP/1.1 200 OK\r\nA: " + "a".repeat(70_000) + "\r\n\r\n",
+            Kind.PROTOCOL,
+            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
+            Kind.PROTOCOL,
+            "HTTP/1.1 200 OK\r\nContent-Le",
+            Kind.CONNECTION_LOST,
+            "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nshort",
+            Kind.CONNECTION_LOST,
+            "HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(2 << 20),
+            Kind.TOO_LARGE);
     for (Map.Entry<String, Kind> response : responses.entrySet()) {
       Upstream upstream =
           upstream(
@@ -175,7 +185,14 @@ class Http1UpstreamTest {
     RawServer server = fixture.server(RawServer.Peer::awaitClose);
     Upstream upstream =
         fixture.transport.upstream(
-            new UpstreamSettings("127.0.0.1", server.port(), HttpProtocol.HTTP_1, null, "a", UpstreamFixture.CONNECT_TIMEOUT, 1));
+            new UpstreamSettings(
+                "127.0.0.1",
+                server.port(),
+                HttpProtocol.HTTP_1,
+                null,
+                "a",
+                UpstreamFixture.CONNECT_TIMEOUT,
+                1));
     Reply written = send(upstream, request("GET", "/", ""));
     await().until(() -> upstream.openConnections() == 1);
     Reply waiting = send(upstream, request("GET", "/", ""));

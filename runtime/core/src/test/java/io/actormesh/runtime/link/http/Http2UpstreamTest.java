@@ -1,21 +1,21 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.IOException;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static io.actormesh.runtime.link.http.RawServer.HEADERS;
 import static io.actormesh.runtime.link.http.Reply.request;
 import static io.actormesh.runtime.link.http.Reply.send;
 import static io.actormesh.runtime.link.http.Reply.streaming;
-import static io.actormesh.runtime.link.http.RawServer.HEADERS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class Http2UpstreamTest {
 
@@ -33,16 +33,19 @@ class Http2UpstreamTest {
 
   @Test
   void opensAnotherConnectionWhenStreamsRunOut() throws Exception {
-    Upstream upstream = fixture.upstream(HttpProtocol.HTTP_2, EchoServer.start(fixture.loops, null));
+    Upstream upstream =
+        fixture.upstream(HttpProtocol.HTTP_2, EchoServer.start(fixture.loops, null));
     for (int i = 0; i < 2 * EchoServer.MAX_STREAMS + 1; i++) {
-      assertThat(send(upstream, streaming("/", subscriber -> {})).response().status()).isEqualTo(200);
+      assertThat(send(upstream, streaming("/", subscriber -> {})).response().status())
+          .isEqualTo(200);
     }
     assertThat(upstream.openConnections()).isEqualTo(3);
   }
 
   @Test
   void stalledStreamAppliesBackpressureWithoutBlockingOthers() throws Exception {
-    Upstream upstream = fixture.upstream(HttpProtocol.HTTP_2, EchoServer.start(fixture.loops, null));
+    Upstream upstream =
+        fixture.upstream(HttpProtocol.HTTP_2, EchoServer.start(fixture.loops, null));
     GeneratedBody body = new GeneratedBody(200);
     Reply stalled = send(upstream, streaming("/", body));
     body.awaitStall();
@@ -106,7 +109,8 @@ class Http2UpstreamTest {
               peer.awaitFrame(HEADERS);
             });
 
-    assertThat(send(upstream, request("GET", "/", "")).fails(Kind.RESET, true).resetCode()).isEqualTo(2);
+    assertThat(send(upstream, request("GET", "/", "")).fails(Kind.RESET, true).resetCode())
+        .isEqualTo(2);
     send(upstream, request("GET", "/", "")).fails(Kind.PROTOCOL, true);
     send(upstream, request("GET", "/", "")).fails(Kind.CONNECTION_LOST, true);
   }
@@ -144,13 +148,17 @@ class Http2UpstreamTest {
               peer.write("HTTP/1.1 400 Bad Request\r\n\r\n");
               peer.awaitClose();
             });
-    assertThat(send(fixture.upstream(HttpProtocol.HTTP_2, http1.port()), request("POST", "/", "")).fails(Kind.CONNECT, false))
+    assertThat(
+            send(fixture.upstream(HttpProtocol.HTTP_2, http1.port()), request("POST", "/", ""))
+                .fails(Kind.CONNECT, false))
         .hasMessageContaining("HTTP/2");
 
     int silent = fixture.server(RawServer.Peer::awaitClose).port();
     Upstream upstream =
         fixture.transport.upstream(
-            new UpstreamSettings("127.0.0.1", silent, HttpProtocol.HTTP_2, null, Duration.ofMillis(100)));
-    assertThat(send(upstream, request("POST", "/", "")).fails(Kind.CONNECT, false)).hasMessageContaining("100 ms");
+            new UpstreamSettings(
+                "127.0.0.1", silent, HttpProtocol.HTTP_2, null, Duration.ofMillis(100)));
+    assertThat(send(upstream, request("POST", "/", "")).fails(Kind.CONNECT, false))
+        .hasMessageContaining("100 ms");
   }
 }

@@ -1,21 +1,19 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.List;
-import java.io.OutputStream;
-import java.net.ServerSocket;
-import java.net.Socket;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import java.io.DataInputStream;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP server that runs a script for each connection, with helpers for both HTTP versions. */
 final class RawServer implements AutoCloseable {

@@ -1,18 +1,17 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.pekko.util.ByteString;
-import java.util.concurrent.CompletableFuture;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
 
 /** The result of a request, which reads a streamed body only on demand. */
 final class Reply implements ResponseHandler, Subscriber<ByteString> {
@@ -30,14 +29,24 @@ final class Reply implements ResponseHandler, Subscriber<ByteString> {
 
   static UpstreamRequest request(String method, String target, String body) {
     return new UpstreamRequest(
-        method, target, new DefaultHttpHeaders(), ByteString.fromString(body), null,
-        UpstreamRequest.isIdempotent(method), 1 << 20);
+        method,
+        target,
+        new DefaultHttpHeaders(),
+        ByteString.fromString(body),
+        null,
+        UpstreamRequest.isIdempotent(method),
+        1 << 20);
   }
 
   static UpstreamRequest streaming(String target, @Nullable StreamedBody body) {
     return new UpstreamRequest(
-        body == null ? "GET" : "POST", target, new DefaultHttpHeaders(),
-        ByteString.emptyByteString(), body, false, UpstreamRequest.STREAM_RESPONSE);
+        body == null ? "GET" : "POST",
+        target,
+        new DefaultHttpHeaders(),
+        ByteString.emptyByteString(),
+        body,
+        false,
+        UpstreamRequest.STREAM_RESPONSE);
   }
 
   UpstreamResponse response() throws Exception {
@@ -66,15 +75,33 @@ final class Reply implements ResponseHandler, Subscriber<ByteString> {
     return end.get(20, SECONDS) instanceof Throwable failure ? failure : stream.trailers();
   }
 
-  @Override public void onResponse(UpstreamResponse response) { head.complete(response); }
+  @Override
+  public void onResponse(UpstreamResponse response) {
+    head.complete(response);
+  }
 
-  @Override public void onFailure(UpstreamFailure failure) { head.complete(failure); }
+  @Override
+  public void onFailure(UpstreamFailure failure) {
+    head.complete(failure);
+  }
 
-  @Override public void onSubscribe(Subscription subscription) { subscription.request(Long.MAX_VALUE); }
+  @Override
+  public void onSubscribe(Subscription subscription) {
+    subscription.request(Long.MAX_VALUE);
+  }
 
-  @Override public void onNext(ByteString chunk) { bytesRead.addAndGet(chunk.size()); }
+  @Override
+  public void onNext(ByteString chunk) {
+    bytesRead.addAndGet(chunk.size());
+  }
 
-  @Override public void onError(Throwable failure) { end.complete(failure); }
+  @Override
+  public void onError(Throwable failure) {
+    end.complete(failure);
+  }
 
-  @Override public void onComplete() { end.complete("complete"); }
+  @Override
+  public void onComplete() {
+    end.complete("complete");
+  }
 }

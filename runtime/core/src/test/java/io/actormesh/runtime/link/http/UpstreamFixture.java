@@ -1,16 +1,14 @@
 package io.actormesh.runtime.link.http;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.concurrent.ForkJoinPool;
-import java.io.IOException;
-import io.actormesh.runtime.link.LinkLoops;
-import java.util.List;
-import io.actormesh.test.ManualTicker;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.test.ManualTicker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 

@@ -1,38 +1,38 @@
 package io.actormesh.runtime.link.http;
 
-import org.junit.jupiter.api.BeforeAll;
-import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import java.time.Duration;
-import java.util.concurrent.ForkJoinPool;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.time.InstantSource;
-import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.test.OpenSsl;
-import java.util.Optional;
-import java.nio.file.Path;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import java.net.InetAddress;
 import static io.actormesh.runtime.link.http.Reply.request;
 import static io.actormesh.runtime.link.http.Reply.send;
-import static io.actormesh.runtime.link.http.Reply.streaming;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.membership.tls.CredentialFiles;
+import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.actormesh.test.OpenSsl;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 class UpstreamTlsTest {
 
@@ -62,15 +62,21 @@ class UpstreamTlsTest {
     return Credentials.read(files("server"), InstantSource.system().instant()).context();
   }
 
-  private Upstream upstream(int port, HttpProtocol protocol, String serverName, @Nullable String client) {
-    UpstreamTls tls = UpstreamTls.load("test", new ClientFiles(files(client), Duration.ofMillis(1)), ForkJoinPool.commonPool());
+  private Upstream upstream(
+      int port, HttpProtocol protocol, String serverName, @Nullable String client) {
+    UpstreamTls tls =
+        UpstreamTls.load(
+            "test",
+            new ClientFiles(files(client), Duration.ofMillis(1)),
+            ForkJoinPool.commonPool());
     return fixture.transport.upstream(
-        new UpstreamSettings("127.0.0.1", port, protocol, tls, serverName, UpstreamFixture.CONNECT_TIMEOUT, 4));
+        new UpstreamSettings(
+            "127.0.0.1", port, protocol, tls, serverName, UpstreamFixture.CONNECT_TIMEOUT, 4));
   }
 
   /** Starts an HTTP/1.1 server that responds with the SNI name and the client's subject. */
   private int httpsServer() throws Exception {
-    HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
         new HttpsConfigurator(serverContext()) {
           @Override
@@ -86,7 +92,8 @@ class UpstreamTlsTest {
           var session = (ExtendedSSLSession) ((HttpsExchange) http).getSSLSession();
           var name = (SNIHostName) session.getRequestedServerNames().get(0);
           http.sendResponseHeaders(200, 0);
-          http.getResponseBody().write((name.getAsciiName() + " " + session.getPeerPrincipal()).getBytes(ISO_8859_1));
+          http.getResponseBody()
+              .write((name.getAsciiName() + " " + session.getPeerPrincipal()).getBytes(ISO_8859_1));
           http.close();
         });
     server.start();
@@ -120,9 +127,13 @@ class UpstreamTlsTest {
     int port = httpsServer();
     UpstreamRequest post = request("POST", "/", "");
 
-    assertThat(send(upstream(port, HttpProtocol.HTTP_1, "other", "first"), post).fails(Kind.CONNECT, false))
+    assertThat(
+            send(upstream(port, HttpProtocol.HTTP_1, "other", "first"), post)
+                .fails(Kind.CONNECT, false))
         .hasMessageContaining("other");
-    assertThat(send(upstream(port, HttpProtocol.HTTP_2, "billing", "first"), post).fails(Kind.CONNECT, false))
+    assertThat(
+            send(upstream(port, HttpProtocol.HTTP_2, "billing", "first"), post)
+                .fails(Kind.CONNECT, false))
         .hasMessageContaining("ALPN");
   }
 
@@ -132,7 +143,8 @@ class UpstreamTlsTest {
     RawServer server =
         fixture.server(
             peer -> {
-              var socket = (SSLSocket) context.getSocketFactory().createSocket(peer.socket(), null, false);
+              var socket =
+                  (SSLSocket) context.getSocketFactory().createSocket(peer.socket(), null, false);
               socket.setNeedClientAuth(true);
               try {
                 socket.startHandshake();
@@ -141,6 +153,7 @@ class UpstreamTlsTest {
               }
             });
 
-    send(upstream(server.port(), HttpProtocol.HTTP_1, "billing", null), request("POST", "/", "")).fails(Kind.CONNECT, false);
+    send(upstream(server.port(), HttpProtocol.HTTP_1, "billing", null), request("POST", "/", ""))
+        .fails(Kind.CONNECT, false);
   }
 }

@@ -1,13 +1,13 @@
 package io.actormesh.runtime.ingress.auth;
 
-import io.actormesh.runtime.config.ProxyRouteSettings;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** Evaluates the access rules for routes. Immutable. */
 public final class AccessRules {
@@ -68,11 +68,15 @@ public final class AccessRules {
 
   /** Returns the findings for a node that also has proxy routes. */
   public List<Finding> findings(
-      Collection<GuardedRoute> routes, boolean applicationRoutes, List<ProxyRouteSettings> proxied) {
+      Collection<GuardedRoute> routes,
+      boolean applicationRoutes,
+      List<ProxyRouteSettings> proxied) {
     List<Finding> findings = new ArrayList<>();
     for (Rule rule : rules) {
       for (RoutePattern pattern : rule.routes()) {
-        boolean unverifiable = (applicationRoutes && pattern.mayMatchRequests()) || proxied.stream().anyMatch(pattern::mayMatch);
+        boolean unverifiable =
+            (applicationRoutes && pattern.mayMatchRequests())
+                || proxied.stream().anyMatch(pattern::mayMatch);
         if (!unverifiable && routes.stream().noneMatch(pattern::matches)) {
           findings.add(
               Finding.error(

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress.connection;
 
-import java.util.Map;
 import io.actormesh.runtime.memory.BufferAccount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.http.javadsl.model.AttributeKey;

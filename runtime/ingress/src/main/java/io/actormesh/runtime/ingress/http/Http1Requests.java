@@ -1,7 +1,5 @@
 package io.actormesh.runtime.ingress.http;
 
-import java.util.List;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -22,6 +20,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

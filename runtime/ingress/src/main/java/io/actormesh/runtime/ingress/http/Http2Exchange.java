@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.http;
 
-import java.util.ArrayList;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +13,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -5,9 +5,9 @@ import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 
 /**
- * A response attribute that supplies the trailers of a response. An HTTP/1.1 response has trailers only if
- * it is chunked. A trailers-only response needs no attribute: it has an empty body, and its headers
- * contain the status.
+ * A response attribute that supplies the trailers of a response. An HTTP/1.1 response has trailers
+ * only if it is chunked. A trailers-only response needs no attribute: it has an empty body, and its
+ * headers contain the status.
  */
 @FunctionalInterface
 public interface ResponseTrailers {

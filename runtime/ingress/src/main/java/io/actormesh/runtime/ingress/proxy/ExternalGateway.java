@@ -1,15 +1,15 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.ingress.CallGateway;
-import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.limit.CallerBytes;
-import java.util.concurrent.CompletionStage;
-import io.actormesh.runtime.client.ExternalCalls;
-import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
-import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.ingress.CallGateway;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the ingress with the limits and priorities of one external service. */
 record ExternalGateway(ExternalCalls calls) implements CallGateway {

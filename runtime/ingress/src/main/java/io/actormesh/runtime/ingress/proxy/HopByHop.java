@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.proxy;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+
 /** The headers that apply to one connection, which a proxy must not forward (RFC 9110, 7.6.1). */
 final class HopByHop {
 
@@ -12,14 +13,14 @@ final class HopByHop {
   static boolean contains(String lowercaseName) {
     return switch (lowercaseName) {
       case "connection",
-              "keep-alive",
-              "te",
-              "transfer-encoding",
-              "upgrade",
-              "http2-settings",
-              "proxy-connection",
-              "proxy-authenticate",
-              "proxy-authorization" ->
+          "keep-alive",
+          "te",
+          "transfer-encoding",
+          "upgrade",
+          "http2-settings",
+          "proxy-connection",
+          "proxy-authenticate",
+          "proxy-authorization" ->
           true;
       default -> false;
     };

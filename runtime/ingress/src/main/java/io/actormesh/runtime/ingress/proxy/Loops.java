@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.RejectedExecutionException;
+
 /** Runs callbacks on the client's event loop. A retried request may use another loop. */
 final class Loops {
 

@@ -1,26 +1,26 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.ingress.AttachedRequest;
-import org.apache.pekko.util.ByteString;
 import io.actormesh.runtime.client.CallOptions;
-import java.nio.channels.ClosedChannelException;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import io.netty.util.concurrent.EventExecutor;
+import io.actormesh.runtime.client.ExternalRequest;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.link.http.UpstreamRequest;
+import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import org.reactivestreams.Publisher;
-import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.actormesh.runtime.telemetry.StreamEnd;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.client.ExternalRequest;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 
 /**
  * Sends one request to an external service through the call path. The state is confined to the
@@ -137,14 +137,24 @@ final class ProxyCall implements ProxyRequestBody.Listener {
       CallOptions options = options(uploading);
       HttpHeaders headers = route.requestHeaders.headers(request, options.identity());
       if (uploading) {
-        request.http().entity().getContentLengthOption()
+        request
+            .http()
+            .entity()
+            .getContentLengthOption()
             .ifPresent(length -> headers.set(HttpHeaderNames.CONTENT_LENGTH, length));
         reply.openStream();
         request.releasePermit();
       }
       String method = request.http().method().value();
       UpstreamRequest http =
-          new UpstreamRequest(method, target, headers, received, stream, UpstreamRequest.isIdempotent(method), UpstreamRequest.STREAM_RESPONSE);
+          new UpstreamRequest(
+              method,
+              target,
+              headers,
+              received,
+              stream,
+              UpstreamRequest.isIdempotent(method),
+              UpstreamRequest.STREAM_RESPONSE);
       reply.await(
           route.calls.send(
               new ExternalRequest(operation, http, true, forwardsTimeout(), null, null), options));

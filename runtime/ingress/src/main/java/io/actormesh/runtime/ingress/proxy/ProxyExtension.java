@@ -1,14 +1,15 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.ingress.AttachedRoute;
-import java.util.Comparator;
 import io.actormesh.runtime.client.ExternalCalls;
-import java.util.function.Function;
+import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressExtension;
-import java.util.List;
-import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.ingress.RouteMatcher;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
 /** The ingress routes that {@code actormesh.ingress.proxy} declares. */
 public final class ProxyExtension implements IngressExtension {
 

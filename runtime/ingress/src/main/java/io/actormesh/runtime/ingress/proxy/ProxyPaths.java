@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.proxy;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * Computes the target of a proxied request. The path keeps the client's encoding, because
  * signatures and routers may depend on it. A path is rejected if any server could find a dot

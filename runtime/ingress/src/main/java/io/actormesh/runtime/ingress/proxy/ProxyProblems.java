@@ -1,9 +1,10 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import java.time.Duration;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.time.Duration;
+
 /** The errors that the proxy itself reports. */
 final class ProxyProblems {
 

@@ -1,23 +1,23 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.ingress.AttachedRequest;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import io.netty.util.concurrent.EventExecutor;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcHeaders;
-import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.netty.handler.codec.http.HttpHeaders;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.ingress.stream.OpenStream;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.stream.OpenStream;
 import io.actormesh.runtime.link.http.ResponseStream;
-import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.concurrent.EventExecutor;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Responds to a proxied request exactly once, and releases its resources when it ends. The state is
@@ -156,13 +156,17 @@ final class ProxyReply implements ResponseRelay.Listener {
 
   @Override
   public void onResponseFailure(Throwable cause) {
-    abort(StreamEnd.FAILED, ProblemDetails.of(FailureCode.ENDPOINT_LOST, "The service's response ended prematurely."));
+    abort(
+        StreamEnd.FAILED,
+        ProblemDetails.of(FailureCode.ENDPOINT_LOST, "The service's response ended prematurely."));
   }
 
   @Override
   public void onClientGone() {
     if (!ended) {
-      abort(StreamEnd.CANCELLED, ProblemDetails.of(FailureCode.CANCELLED, "The client canceled the request."));
+      abort(
+          StreamEnd.CANCELLED,
+          ProblemDetails.of(FailureCode.CANCELLED, "The client canceled the request."));
     }
   }
 

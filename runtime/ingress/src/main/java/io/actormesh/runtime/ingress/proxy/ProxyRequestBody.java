@@ -1,16 +1,17 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import java.util.ArrayList;
-import org.apache.pekko.util.ByteString;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.link.http.StreamedBody;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
-import java.util.function.Supplier;
+
 /**
  * The body of a proxied request, which is read from the client as the service consumes it. Its
  * first 64 KiB are retained, so that another attempt can send a short body again. The state is

@@ -1,29 +1,29 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.netty.util.AsciiString;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.ClientAddresses;
+import io.actormesh.runtime.ingress.IngressSettings;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.IngressSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.netty.util.NetUtil;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.config.ProxyRouteSettings;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.Uri;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the headers and trailers of a proxied request. Immutable. */
 final class ProxyRequestHeaders {
@@ -62,7 +62,8 @@ final class ProxyRequestHeaders {
       addForwarding(headers, request);
       headers.add(REQUEST_ID, request.exchange.head.requestId());
       if (identity != null) {
-        headers.add(IDENTITY, ProxyPaths.escape(new String(identity.getBytes(UTF_8), ISO_8859_1), "%"));
+        headers.add(
+            IDENTITY, ProxyPaths.escape(new String(identity.getBytes(UTF_8), ISO_8859_1), "%"));
       }
       String contentType = request.client().contentType();
       if (contentType != null) {

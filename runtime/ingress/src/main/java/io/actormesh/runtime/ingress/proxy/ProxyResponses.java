@@ -1,24 +1,24 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import java.util.ArrayList;
 import io.actormesh.runtime.ingress.AttachedRequest;
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
+import io.actormesh.runtime.ingress.http.PublishedBody;
+import io.actormesh.runtime.ingress.http.ResponseTrailers;
+import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import io.actormesh.runtime.ingress.http.PublishedBody;
-import org.reactivestreams.Publisher;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import java.util.Set;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
+import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
-import io.actormesh.runtime.link.http.UpstreamResponse;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Converts the responses of an external service to the ingress's model. Immutable. */
 final class ProxyResponses {
@@ -36,7 +36,8 @@ final class ProxyResponses {
     HttpResponse head = head(response);
     ByteString body = response.body();
     if (request.http().method().value().equals("HEAD")) {
-      return head.addAttribute(PublishedBody.KEY, new PublishedBody(single(body), length(response)));
+      return head.addAttribute(
+          PublishedBody.KEY, new PublishedBody(single(body), length(response)));
     }
     if (!head.status().allowsEntity()) {
       return head;
@@ -49,7 +50,8 @@ final class ProxyResponses {
     HttpResponse withBody =
         request.exchange.head.http2()
             ? head.withEntity(ContentTypes.NO_CONTENT_TYPE, body)
-            : head.addAttribute(PublishedBody.KEY, new PublishedBody(single(body), OptionalLong.empty()));
+            : head.addAttribute(
+                PublishedBody.KEY, new PublishedBody(single(body), OptionalLong.empty()));
     return withBody.addAttribute(ResponseTrailers.KEY, () -> trailers);
   }
 
@@ -92,7 +94,8 @@ final class ProxyResponses {
     StatusCode status =
         code == 200
             ? StatusCodes.OK
-            : StatusCodes.lookup(code).orElseGet(() -> StatusCodes.custom(code, "Status " + code, ""));
+            : StatusCodes.lookup(code)
+                .orElseGet(() -> StatusCodes.custom(code, "Status " + code, ""));
     return HttpResponse.create().withStatus(status).withHeaders(fields(response.headers()));
   }
 

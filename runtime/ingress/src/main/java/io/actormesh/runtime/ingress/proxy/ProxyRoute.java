@@ -1,24 +1,24 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.CallGateway;
-import java.util.concurrent.CompletionStage;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.IngressWiring;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.ingress.RequestExchange;
+import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
-import io.actormesh.runtime.policy.SessionPolicy;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.policy.SessionPolicy;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
 
 /** A route to an external service. Immutable. */
 final class ProxyRoute {
@@ -142,7 +142,8 @@ final class ProxyRoute {
       if (!target.startsWith("/")) {
         target = request.http().getUri().toRelative().toString();
       }
-      String forwarded = ProxyPaths.forward(target, settings.stripPrefix() ? settings.prefix() : "");
+      String forwarded =
+          ProxyPaths.forward(target, settings.stripPrefix() ? settings.prefix() : "");
       return new ProxyCall(ProxyRoute.this, request, operation, forwarded).start();
     }
   }

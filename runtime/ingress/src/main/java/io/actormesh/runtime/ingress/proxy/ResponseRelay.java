@@ -1,16 +1,17 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import org.apache.pekko.util.ByteString;
-import io.netty.util.concurrent.EventExecutor;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.link.http.ResponseStream;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import io.actormesh.runtime.link.http.ResponseStream;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
-import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+
 /**
  * Passes a streamed response body from the service to the client, and can end it early. The state
  * is confined to the client's event loop.

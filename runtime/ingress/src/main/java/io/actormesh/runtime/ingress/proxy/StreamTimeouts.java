@@ -1,16 +1,17 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import io.netty.util.concurrent.EventExecutor;
-import io.actormesh.runtime.failure.FailureCode;
-import java.util.List;
-import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.netty.util.concurrent.ScheduledFuture;
-import io.actormesh.runtime.telemetry.StreamEnd;
-import java.util.concurrent.TimeUnit;
+
 /** The timers of a proxied request that has a streamed body. Used on the client's event loop. */
 final class StreamTimeouts {
 
@@ -23,7 +24,8 @@ final class StreamTimeouts {
   private long lastProgressNanos;
   private long lastResponseChunkNanos;
 
-  StreamTimeouts(ProxyRoute route, EventExecutor loop, BiConsumer<StreamEnd, ProblemDetails> abort) {
+  StreamTimeouts(
+      ProxyRoute route, EventExecutor loop, BiConsumer<StreamEnd, ProblemDetails> abort) {
     this.route = route;
     this.loop = loop;
     this.abort = abort;
@@ -46,7 +48,11 @@ final class StreamTimeouts {
           if (pending.getAsBoolean()) {
             abort.accept(
                 StreamEnd.FAILED,
-                ProxyProblems.timeout(FailureCode.DEADLINE, "The service did not complete the call", "deadline", deadline));
+                ProxyProblems.timeout(
+                    FailureCode.DEADLINE,
+                    "The service did not complete the call",
+                    "deadline",
+                    deadline));
           }
         };
     timers.add(loop.schedule(expire, delay.toNanos(), TimeUnit.NANOSECONDS));
@@ -69,15 +75,27 @@ final class StreamTimeouts {
           if (awaitingReader.getAsBoolean() && now - lastResponseChunkNanos > write.toNanos()) {
             abort.accept(
                 StreamEnd.STALLED,
-                ProxyProblems.timeout(FailureCode.CALLER_LOST, "The client read no data", "ingress.stream.write-timeout", write));
+                ProxyProblems.timeout(
+                    FailureCode.CALLER_LOST,
+                    "The client read no data",
+                    "ingress.stream.write-timeout",
+                    write));
           } else if (awaitingUpload.getAsBoolean() && quietNanos > body.toNanos()) {
             abort.accept(
                 StreamEnd.INVALID,
-                ProxyProblems.timeout(FailureCode.BODY_TIMEOUT, "The client sent no data", "ingress.body-timeout", body));
+                ProxyProblems.timeout(
+                    FailureCode.BODY_TIMEOUT,
+                    "The client sent no data",
+                    "ingress.body-timeout",
+                    body));
           } else if (quietNanos > idle.toNanos()) {
             abort.accept(
                 StreamEnd.FAILED,
-                ProxyProblems.timeout(FailureCode.DEADLINE, "The service transferred no data", "ingress.idle-timeout", idle));
+                ProxyProblems.timeout(
+                    FailureCode.DEADLINE,
+                    "The service transferred no data",
+                    "ingress.idle-timeout",
+                    idle));
           }
         };
     long interval = Math.min(MAX_CHECK_INTERVAL_NANOS, Math.min(write.toNanos(), body.toNanos()));
