@@ -1,12 +1,12 @@
 package io.actormesh.testkit;
 
-import java.net.InetAddress;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,8 @@ final class ProxiedServer implements AutoCloseable {
   final AtomicInteger aborted = new AtomicInteger();
   private final Set<String> dropped = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   ProxiedServer() throws IOException {
     server.setExecutor(threads);

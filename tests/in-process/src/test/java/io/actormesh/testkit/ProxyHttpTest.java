@@ -1,7 +1,5 @@
 package io.actormesh.testkit;
 
-import java.net.InetAddress;
-import io.actormesh.testkit.MeshCluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -84,7 +83,8 @@ class ProxyHttpTest {
   }
 
   private static Socket open(String head) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), mesh.node(0).httpPort().orElseThrow());
+    Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), mesh.node(0).httpPort().orElseThrow());
     socket.setSoTimeout(20_000);
     write(
         socket,

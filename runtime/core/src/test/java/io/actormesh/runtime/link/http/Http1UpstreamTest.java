@@ -1,6 +1,5 @@
 package io.actormesh.runtime.link.http;
 
-import java.net.InetAddress;
 import static io.actormesh.runtime.link.http.Reply.request;
 import static io.actormesh.runtime.link.http.Reply.send;
 import static io.actormesh.runtime.link.http.Reply.streaming;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.actormesh.test.UnusedPorts;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,8 @@ class Http1UpstreamTest {
 
   @Test
   void reusesOneConnectionToAServerThatIsFoundByName() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     Set<InetSocketAddress> clients = ConcurrentHashMap.newKeySet();
     server.createContext(
         "/",

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.link.http;
 
-import java.net.InetAddress;
 import static io.actormesh.runtime.link.http.Reply.request;
 import static io.actormesh.runtime.link.http.Reply.send;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -17,6 +16,7 @@ import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,7 +76,8 @@ class UpstreamTlsTest {
 
   /** Starts an HTTP/1.1 server that responds with the SNI name and the client's subject. */
   private int httpsServer() throws Exception {
-    HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(
         new HttpsConfigurator(serverContext()) {
           @Override
