@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.Address;
@@ -67,8 +68,13 @@ final class SystemNameCheck {
   }
 
   private String mismatch(String address, String name) {
-    return "Actor system name mismatch: the name is '%s' on %s but '%s' on this node. %s"
-        .formatted(name, address, self.system(), FIX);
+    return String.format(
+        Locale.ROOT,
+        "Actor system name mismatch: the name is '%s' on %s but '%s' on this node. %s",
+        name,
+        address,
+        self.system(),
+        FIX);
   }
 
   private String suspicion(String address) {

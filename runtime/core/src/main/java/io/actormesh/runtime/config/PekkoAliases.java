@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -168,11 +169,16 @@ public final class PekkoAliases {
       Matcher address = SEED.matcher(seed);
       if (address.matches() && !address.group(1).equals(systemName)) {
         String problem =
-            "the seed node %s cannot be used, because this node's actor system is named '%s'"
-                .formatted(seed, systemName);
+            String.format(
+                Locale.ROOT,
+                "the seed node %s cannot be used, because this node's actor system is named '%s'",
+                seed,
+                systemName);
         String fix =
-            "Call MeshNodeBuilder.systemName(\"%s\"), or correct the address"
-                .formatted(address.group(1));
+            String.format(
+                Locale.ROOT,
+                "Call MeshNodeBuilder.systemName(\"%s\"), or correct the address",
+                address.group(1));
         Finding.Severity severity =
             systemName.equals(DEFAULT_SYSTEM_NAME)
                 ? Finding.Severity.WARNING
