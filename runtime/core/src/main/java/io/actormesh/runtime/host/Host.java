@@ -139,6 +139,7 @@ public final class Host implements InboundHandler, AutoCloseable {
             ticker,
             sweeper,
             dispatchers,
+            dispatchers.occupancy(),
             streams,
             observer,
             codecs,

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
+import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.InstanceChange;
 import io.actormesh.runtime.memory.MemoryBudget;
@@ -30,6 +31,7 @@ public record HostEnvironment(
     Ticker ticker,
     DeadlineSweeper sweeper,
     HostDispatchers dispatchers,
+    ThreadOccupancy occupancy,
     HostStreams streams,
     HostObserver observer,
     Function<String, Optional<PayloadCodec>> codecs,

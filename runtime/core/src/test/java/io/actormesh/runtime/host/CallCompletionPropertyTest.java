@@ -6,6 +6,7 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.HostedServiceStatus.InstanceStatus;
+import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostedCall;
@@ -75,6 +76,7 @@ class CallCompletionPropertyTest {
               () -> now,
               sweeper,
               null,
+              new ThreadOccupancy(),
               null,
               (service, id) -> counters,
               name -> Optional.empty(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
@@ -56,6 +57,7 @@ class OverloadTest {
             () -> now,
             sweeper,
             null,
+            new ThreadOccupancy(),
             null,
             (service, id) ->
                 new HostObserver.InstanceObserver() {

@@ -73,7 +73,7 @@ public final class Instance<C> {
     scheduler =
         new InstanceScheduler<>(service, observer, queue, openCalls, load, tokens, admission);
     lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens);
-    occupancy = service.host().dispatchers().occupancy();
+    occupancy = service.host().occupancy();
     serviceId = occupancy.idOf(service.name());
   }
 
