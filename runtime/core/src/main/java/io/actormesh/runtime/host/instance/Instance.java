@@ -13,6 +13,7 @@ import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.CallerWeights;
+import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
@@ -56,6 +57,12 @@ public final class Instance<C> {
   private final ThreadOccupancy occupancy;
   private final int serviceId;
 
+  /**
+   * Whether this instance reports the service's own thread pool. Only the first does, so that sums
+   * count the pool once.
+   */
+  private final boolean reportsPool;
+
   /** The number of entities in memory. */
   private volatile int actors;
 
@@ -75,6 +82,7 @@ public final class Instance<C> {
     lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens);
     occupancy = service.host().occupancy();
     serviceId = occupancy.idOf(service.name());
+    reportsPool = id == 0 && service.policy().execution() == ExecutionModel.BLOCKING;
   }
 
   /** Records that the current thread runs an actor of this instance until it leaves the slot. */
@@ -326,8 +334,9 @@ public final class Instance<C> {
             RefusalMessages.QUEUE_BYTES, throttle.queueBytes(), load.queue().bytes()),
         new HardLimitUsage(
             RefusalMessages.STREAMS, throttle.instanceStreams(), streams.openCount()));
-    // All instances share the pool. Only the first reports it, so that sums count it once.
-    BlockingPool pool = id == 0 ? service.host().dispatchers().blockingPool(service.name()) : null;
+
+    BlockingPool pool =
+        reportsPool ? service.host().dispatchers().blockingPool(service.name()) : null;
     if (pool != null) {
       limits.add(new HardLimitUsage(BlockingPool.THREADS, pool.threads(), pool.busyThreads()));
     }
