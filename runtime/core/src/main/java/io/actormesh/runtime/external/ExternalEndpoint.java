@@ -6,11 +6,13 @@ import io.actormesh.router.EndpointState;
 import io.actormesh.router.NodeHealth;
 import io.actormesh.runtime.client.ExternalLink;
 import io.actormesh.runtime.link.http.HttpProtocol;
+import io.actormesh.runtime.link.http.ProxySelection;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamSettings;
 import io.actormesh.runtime.link.http.UpstreamTls;
 import io.actormesh.runtime.policy.ServicePolicy;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -58,12 +60,16 @@ final class ExternalEndpoint {
     this.changeListener = changeListener;
     this.httpSettings = upstreamSettings(instance, settings, HttpProtocol.NEGOTIATE, tls);
     this.http =
-        environment.transport().upstream(httpSettings, failure -> onConnectResult(failure, false));
+        environment
+            .transport()
+            .upstream(
+                httpSettings, proxies(settings, false), failure -> onConnectResult(failure, false));
     this.grpc =
         environment
             .transport()
             .upstream(
                 upstreamSettings(instance, settings, HttpProtocol.HTTP_2, tls),
+                proxies(settings, false),
                 failure -> onConnectResult(failure, true));
     this.endpoint =
         new Endpoint(
@@ -72,6 +78,11 @@ final class ExternalEndpoint {
             new NodeHealth(),
             new ExternalLink(
                 http, grpc, environment.loops(), environment.ticker(), environment.callbacks()));
+  }
+
+  private static ProxySelection proxies(ExternalSettings settings, boolean alwaysTunnel) {
+    return new ProxySelection(
+        ProxySelector::getDefault, settings.secure() ? "https" : "http", alwaysTunnel);
   }
 
   private static UpstreamSettings upstreamSettings(
@@ -109,7 +120,11 @@ final class ExternalEndpoint {
                 httpSettings.port(),
                 HttpProtocol.HTTP_1,
                 null,
-                settings.connectTimeout()));
+                httpSettings.serverName(),
+                settings.connectTimeout(),
+                1),
+            proxies(settings, true),
+            failure -> {});
   }
 
   void setInstance(ExternalInstance discovered) {

@@ -133,12 +133,6 @@ public final class Externals implements AutoCloseable {
         warnings.addAll(service.tls().warnings());
       }
     }
-    if (!services.isEmpty()
-        && (System.getProperty("http.proxyHost") != null
-            || System.getProperty("https.proxyHost") != null)) {
-      warnings.add(
-          "The JVM is configured with an HTTP proxy, but external services are called directly.");
-    }
     return warnings;
   }
 

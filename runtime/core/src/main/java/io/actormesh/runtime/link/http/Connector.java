@@ -20,8 +20,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection attempt: name resolution, the TCP and TLS handshakes, and the HTTP/2 preface. The
- * addresses of a host are tried in order. Used only on the pool's event loop.
+ * One connection attempt: name resolution, the TCP, proxy and TLS handshakes, and the HTTP/2
+ * preface. The addresses of a host are tried in order. Used only on the pool's event loop.
  */
 final class Connector {
 
@@ -31,6 +31,7 @@ final class Connector {
   private final Consumer<@Nullable UpstreamFailure> result;
   private @Nullable ScheduledFuture<?> timeout;
   private @Nullable Channel channel;
+  private @Nullable HttpProxy proxy;
   private boolean done;
 
   Connector(
@@ -53,15 +54,22 @@ final class Connector {
                 () -> fail("connect timed out after " + millis + " ms", null),
                 millis,
                 TimeUnit.MILLISECONDS);
+    try {
+      proxy = pool.upstream().proxies().select(settings);
+    } catch (RuntimeException e) {
+      fail("the ProxySelector failed: " + reason(e), e);
+      return;
+    }
+    String host = proxy == null ? settings.host() : proxy.host();
     var unused =
         pool.upstream()
-            .resolve()
+            .resolve(host)
             .whenCompleteAsync(
                 (addresses, failure) -> {
                   if (failure == null) {
                     dial(addresses, 0);
                   } else {
-                    fail("cannot resolve the host name " + settings.host(), failure);
+                    fail("cannot resolve the host name " + host, failure);
                   }
                 },
                 pool.loop());
@@ -74,6 +82,7 @@ final class Connector {
     // An address that does not respond must leave time for the others.
     long share = settings.connectTimeout().toMillis() / addresses.size();
     boolean last = index == addresses.size() - 1;
+    int port = proxy == null ? settings.port() : proxy.port();
     ChannelFuture connected =
         new Bootstrap()
             .group(pool.loop())
@@ -85,7 +94,7 @@ final class Connector {
             // A failed write must not discard an early response that has not been read yet.
             .option(ChannelOption.AUTO_CLOSE, false)
             .handler(new ChannelInboundHandlerAdapter())
-            .connect(new InetSocketAddress(addresses.get(index), settings.port()));
+            .connect(new InetSocketAddress(addresses.get(index), port));
     Channel socket = connected.channel();
     channel = socket;
     connected.addListener(
@@ -104,6 +113,16 @@ final class Connector {
   }
 
   private void onSocketConnected(Channel socket) {
+    if (proxy != null && proxy.tunnel()) {
+      socket
+          .pipeline()
+          .addLast(new TunnelHandshake(proxy.target(), this, () -> startHandshakes(socket)));
+    } else {
+      startHandshakes(socket);
+    }
+  }
+
+  private void startHandshakes(Channel socket) {
     try {
       if (tls == null) {
         startProtocol(socket, settings.protocol() == HttpProtocol.HTTP_2);
@@ -141,7 +160,11 @@ final class Connector {
     if (http2) {
       Http2ClientConnection.install(pool, socket, this);
     } else {
-      succeed(Http1Connection.install(pool, socket));
+      Http1Connection connection = Http1Connection.install(pool, socket);
+      if (proxy != null && !proxy.tunnel()) {
+        socket.pipeline().addLast(new AbsoluteFormHandler(proxy.target()));
+      }
+      succeed(connection);
     }
   }
 
@@ -160,9 +183,10 @@ final class Connector {
     if (channel != null && channel.isRegistered()) {
       var unused = channel.close();
     }
+    String detail = proxy == null ? problem : proxy.describe(problem);
     UpstreamFailure failure =
-        new UpstreamFailure(Kind.CONNECT, false, pool.describe(problem), cause, -1);
-    pool.onConnectFailed(failure, problem);
+        new UpstreamFailure(Kind.CONNECT, false, pool.describe(detail), cause, -1);
+    pool.onConnectFailed(failure, detail);
     result.accept(failure);
   }
 

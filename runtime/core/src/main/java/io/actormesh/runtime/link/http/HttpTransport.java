@@ -29,6 +29,12 @@ public final class HttpTransport {
 
   /** Creates a client for one address that reports the result of each connection attempt. */
   public Upstream upstream(UpstreamSettings settings, Upstream.ConnectListener listener) {
-    return new PooledUpstream(settings, loops, ticker, resolver, listener);
+    return upstream(settings, ProxySelection.DIRECT, listener);
+  }
+
+  /** Creates a client for one address that may connect through an HTTP proxy. */
+  public Upstream upstream(
+      UpstreamSettings settings, ProxySelection proxies, Upstream.ConnectListener listener) {
+    return new PooledUpstream(settings, proxies, loops, ticker, resolver, listener);
   }
 }

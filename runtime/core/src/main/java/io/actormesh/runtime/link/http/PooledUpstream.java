@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PooledUpstream implements Upstream {
 
   private final UpstreamSettings settings;
+  private final ProxySelection proxies;
   private final String authority;
   private final LinkLoops loops;
   private final Ticker ticker;
@@ -30,19 +31,22 @@ final class PooledUpstream implements Upstream {
   private final Map<EventLoop, ConnectionPool> pools = new ConcurrentHashMap<>();
   private final AtomicInteger openConnections = new AtomicInteger();
 
-  /** The latest host name lookup. Connection attempts share it while it is in flight. */
-  private volatile @Nullable CompletableFuture<List<InetAddress>> lookup;
+  /** The latest lookup of each host name. Connection attempts share it while it is in flight. */
+  private final Map<String, CompletableFuture<List<InetAddress>>> lookups =
+      new ConcurrentHashMap<>();
 
   private volatile @Nullable UpstreamFailure connectFailure;
   private volatile boolean closed;
 
   PooledUpstream(
       UpstreamSettings settings,
+      ProxySelection proxies,
       LinkLoops loops,
       Ticker ticker,
       Executor resolver,
       ConnectListener listener) {
     this.settings = settings;
+    this.proxies = proxies;
     this.authority = settings.authority();
     this.loops = loops;
     this.ticker = ticker;
@@ -110,6 +114,10 @@ final class PooledUpstream implements Upstream {
     return settings;
   }
 
+  ProxySelection proxies() {
+    return proxies;
+  }
+
   String authority() {
     return authority;
   }
@@ -136,22 +144,22 @@ final class PooledUpstream implements Upstream {
   }
 
   /** Returns the IP addresses of the host. A host name is looked up on the resolver's threads. */
-  CompletableFuture<List<InetAddress>> resolve() {
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(settings.host());
+  CompletableFuture<List<InetAddress>> resolve(String host) {
+    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
     if (literal != null) {
       return CompletableFuture.completedFuture(List.of(literal));
     }
-    CompletableFuture<List<InetAddress>> inFlight = lookup;
+    CompletableFuture<List<InetAddress>> inFlight = lookups.get(host);
     if (inFlight != null && !inFlight.isDone()) {
       return inFlight;
     }
     CompletableFuture<List<InetAddress>> addresses = new CompletableFuture<>();
-    lookup = addresses;
+    lookups.put(host, addresses);
     try {
       resolver.execute(
           () -> {
             try {
-              addresses.complete(List.of(InetAddress.getAllByName(settings.host())));
+              addresses.complete(List.of(InetAddress.getAllByName(host)));
             } catch (UnknownHostException | RuntimeException e) {
               addresses.completeExceptionally(e);
             }

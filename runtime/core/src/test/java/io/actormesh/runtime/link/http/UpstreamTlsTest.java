@@ -18,6 +18,8 @@ import io.actormesh.test.OpenSsl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -100,6 +102,42 @@ class UpstreamTlsTest {
     server.start();
     AutoCloseable unused = fixture.closeLater(() -> server.stop(0));
     return server.getAddress().getPort();
+  }
+
+  @Test
+  void tunnelsTlsThroughAnHttpProxy() throws Exception {
+    int port = httpsServer();
+    RawServer proxy =
+        fixture.server(
+            peer -> {
+              assertThat(peer.readHead()).startsWith("CONNECT billing:443 HTTP/1.1");
+              Socket client = peer.socket();
+              try (Socket server = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                peer.write("HTTP/1.1 200 Connection established\r\n\r\n");
+                var unused =
+                    ForkJoinPool.commonPool()
+                        .submit(() -> server.getInputStream().transferTo(client.getOutputStream()));
+                client.getInputStream().transferTo(server.getOutputStream());
+              }
+            });
+    ProxySelector selector =
+        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port()));
+    UpstreamTls tls =
+        UpstreamTls.load(
+            "test", new ClientFiles(files("first"), Duration.ofHours(1)), Runnable::run);
+    Upstream upstream =
+        fixture.transport.upstream(
+            new UpstreamSettings(
+                "billing.invalid",
+                443,
+                HttpProtocol.NEGOTIATE,
+                tls,
+                "billing",
+                UpstreamFixture.CONNECT_TIMEOUT,
+                4),
+            new ProxySelection(() -> selector, "https", false),
+            failure -> {});
+    assertThat(send(upstream, request("GET", "/", "")).text()).isEqualTo("billing CN=first");
   }
 
   @Test
