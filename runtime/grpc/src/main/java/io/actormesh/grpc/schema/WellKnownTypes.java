@@ -3,6 +3,7 @@ package io.actormesh.grpc.schema;
 import io.actormesh.runtime.codec.FieldProblem;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -24,7 +25,7 @@ final class WellKnownTypes {
       secondsAndNanos(
           "Timestamp",
           value -> checked((Instant) value).getEpochSecond(),
-          value -> ((Instant) value).getNano(),
+          value -> ((Instant) value).get(ChronoField.NANO_OF_SECOND),
           WellKnownTypes::toInstant);
 
   static final MessageType DURATION =
