@@ -88,7 +88,16 @@ public final class JvmNodeBuilder {
 
   /** Returns the node's admin port. */
   public int adminPort() {
-    return adminPort;
+    return port("MESH_ADMIN_PORT", adminPort);
+  }
+
+  /**
+   * Returns the port that {@link #env} has set for a variable, or the allocated port if the
+   * variable holds no port number.
+   */
+  private int port(String variable, int allocated) {
+    String value = environment.getOrDefault(variable, "");
+    return value.matches("[1-9][0-9]{0,4}") ? Integer.parseInt(value) : allocated;
   }
 
   String name() {
@@ -104,7 +113,8 @@ public final class JvmNodeBuilder {
     process.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
     try {
       String address = "127.0.0.1:" + process.environment().get("MESH_PORT");
-      return new JvmNode(name, process.start(), address, adminPort, httpPort, log);
+      return new JvmNode(
+          name, process.start(), address, adminPort(), port("MESH_HTTP_PORT", httpPort), log);
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to fork a JVM for " + name, e);
     }
