@@ -75,6 +75,10 @@ final class Backend implements AutoCloseable {
       String text = exchange.getRequestMethod() + " " + path + " " + body;
       byte[] bytes = path.equals("/large") ? new byte[2048] : text.getBytes(UTF_8);
       exchange.sendResponseHeaders(path.startsWith("/missing") ? 404 : status, bytes.length);
+      if (path.equals("/slow-body")) {
+        exchange.getResponseBody().flush();
+        awaitClose();
+      }
       exchange.getResponseBody().write(bytes);
     }
   }

@@ -21,13 +21,22 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,13 +45,15 @@ import org.junit.jupiter.api.Test;
 /** Tests the responses, failures and retries of {@link ExternalClient}. */
 class ExternalClientTest {
 
+  private static final int WARM_UP_REQUESTS = 40;
   private static final Backend ONE = new Backend("one");
   private static final Backend TWO = new Backend("two");
   private static final int RESTARTING_PORT = UnusedPorts.next();
+  private static final List<AutoCloseable> SOCKETS = new ArrayList<>();
   private static MeshCluster mesh;
 
   @BeforeAll
-  static void start() {
+  static void start() throws IOException {
     String config =
         """
         actormesh.external {
@@ -50,6 +61,9 @@ class ExternalClientTest {
           pair.endpoints = [ONE, TWO]
           half.endpoints = [ONE, DOWN_A]
           down.endpoints = [DOWN_A, DOWN_B]
+          hanging.endpoints = [HANGING_A, HANGING_B]
+          cancelled.endpoints = [ONE, TWO]
+          expired.endpoints = [ONE, TWO]
           restarting.endpoints = [{ address = "127.0.0.1:RESTARTING" }]
           hurried { endpoints = [ONE], deadline = 200 ms }
           bounded { endpoints = [ONE], max-in-flight = 1, max-reply = 1 KiB }
@@ -69,6 +83,8 @@ class ExternalClientTest {
             .replace("TWO", TWO.endpoint())
             .replace("DOWN_A", "{ address = \"127.0.0.1:" + UnusedPorts.next() + "\" }")
             .replace("DOWN_B", "{ address = \"127.0.0.1:" + UnusedPorts.next() + "\" }")
+            .replace("HANGING_A", "{ address = \"127.0.0.1:" + hangingPort() + "\" }")
+            .replace("HANGING_B", "{ address = \"127.0.0.1:" + hangingPort() + "\" }")
             .replace("RESTARTING", Integer.toString(RESTARTING_PORT))
             .replace("LISTED", ONE.address().replace("127.0.0.1:", ""));
     mesh =
@@ -80,10 +96,29 @@ class ExternalClientTest {
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws Exception {
     ONE.close();
     TWO.close();
     mesh.close();
+    for (AutoCloseable socket : SOCKETS) {
+      socket.close();
+    }
+  }
+
+  /** Returns the port of a server whose accept queue is full, so that connecting to it hangs. */
+  private static int hangingPort() throws IOException {
+    ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    SOCKETS.add(server);
+    for (int i = 0; i < 16; i++) {
+      Socket socket = new Socket();
+      SOCKETS.add(socket);
+      try {
+        socket.connect(server.getLocalSocketAddress(), 300);
+      } catch (SocketTimeoutException full) {
+        break;
+      }
+    }
+    return server.getLocalPort();
   }
 
   @Test
@@ -179,6 +214,83 @@ class ExternalClientTest {
         mesh.external("billing").send("/slow", request -> request.timeout(Duration.ofMillis(100)));
 
     assertThat(failure(reply)).isInstanceOf(EndpointLost.class);
+  }
+
+  @Test
+  void retriesPostWhoseTimeoutExpiresWhileConnecting() {
+    var reply =
+        mesh.external("hanging")
+            .send(
+                "/",
+                request ->
+                    request.POST(BodyPublishers.ofString("pay")).timeout(Duration.ofMillis(300)));
+
+    MeshFailure failure = failure(reply);
+    assertThat(failure).isInstanceOf(NoRoute.class).hasMessageContaining("request's timeout");
+    assertThat(failure.started()).isEqualTo(Started.NO);
+    assertThat(failure.attempts()).hasSize(2);
+  }
+
+  @Test
+  void onlyDeadlineLimitsResponseBody() {
+    var reply =
+        mesh.external("billing")
+            .send(
+                "/slow-body",
+                request -> request.POST(BodyPublishers.noBody()).timeout(Duration.ofSeconds(1)),
+                Duration.ofSeconds(2));
+
+    assertThat(failure(reply)).isInstanceOf(DeadlineExceeded.class);
+  }
+
+  @Test
+  void doesNotSendRetryAfterDeadline() {
+    Runnable exceedDeadline =
+        () -> new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.SECONDS).join();
+    int before = warmUp("expired");
+
+    var reply =
+        mesh.external("expired").send("/drop", beforeRetry(exceedDeadline), Duration.ofSeconds(1));
+
+    MeshFailure failure = failure(reply);
+    assertThat(failure).isInstanceOf(DeadlineExceeded.class);
+    assertThat(failure.attempts())
+        .extracting(attempt -> attempt.started())
+        .containsExactly(Started.MAYBE, Started.NO);
+    assertThat(ONE.requests.get() + TWO.requests.get()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void doesNotSendRetryAfterCancellation() {
+    var call = new CompletableFuture<CompletableFuture<ExternalReply>>();
+    var cancelled = new CompletableFuture<Boolean>();
+    int before = warmUp("cancelled");
+
+    call.complete(
+        mesh.external("cancelled")
+            .send("/drop", beforeRetry(() -> cancelled.complete(call.join().cancel(true)))));
+
+    assertThat(cancelled).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
+    assertThat(warmUp("cancelled")).isEqualTo(before + 1 + WARM_UP_REQUESTS);
+  }
+
+  /** Opens pooled connections, and returns the total number of requests that the backends got. */
+  private static int warmUp(String service) {
+    for (int i = 0; i < WARM_UP_REQUESTS; i++) {
+      assertThat(join(get(service, "/")).status()).isEqualTo(200);
+    }
+    return ONE.requests.get() + TWO.requests.get();
+  }
+
+  /** Returns a PUT request that runs an action while it is rebuilt for the second attempt. */
+  private static UnaryOperator<HttpRequest.Builder> beforeRetry(Runnable action) {
+    AtomicInteger attempts = new AtomicInteger();
+    return request -> {
+      if (attempts.incrementAndGet() == 2) {
+        action.run();
+      }
+      return request.PUT(BodyPublishers.ofString("pay"));
+    };
   }
 
   @Test

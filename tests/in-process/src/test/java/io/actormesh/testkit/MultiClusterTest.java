@@ -370,6 +370,17 @@ class MultiClusterTest {
   }
 
   @Test
+  void denyRuleExcludesOperationFromRemoteCallers() throws Exception {
+    setPolicy(
+        clusters.west,
+        "depot",
+        "access.rules = [{ deny = [\"cluster:*\"], operations = [locate] },"
+            + " { allow = [\"cluster:east\"] }]");
+
+    assertThat(locateFailure(depot()).code()).isEqualTo(FailureCode.FORBIDDEN);
+  }
+
+  @Test
   void policyThatCannotTakeEffectIsRejected() throws Exception {
     assertThat(
             setPolicy(clusters.east, "depot", "failover.clusters = [wets]").problems().toString())

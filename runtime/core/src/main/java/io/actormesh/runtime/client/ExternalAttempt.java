@@ -1,22 +1,17 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.http.Exchange;
 import io.actormesh.runtime.link.http.ResponseHandler;
 import io.actormesh.runtime.link.http.ResponseStream;
-import io.actormesh.runtime.link.http.StreamedBody;
 import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -29,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExternalAttempt implements ResponseHandler {
 
-  private static final long MAX_GRPC_TIMEOUT_MILLIS = 99_999_999;
-
   private final CallAttempt<?> attempt;
   private final Call<?> call;
   private final ExternalExchange exchange;
@@ -39,6 +32,7 @@ final class ExternalAttempt implements ResponseHandler {
   private volatile @Nullable ScheduledFuture<?> timer;
   private volatile boolean cancelled;
   private volatile boolean timedOut;
+  private @Nullable EventLoop timerLoop;
   private boolean limitedByAttemptTimeout;
 
   ExternalAttempt(CallAttempt<?> attempt, ExternalExchange exchange, Ticker ticker) {
@@ -62,17 +56,25 @@ final class ExternalAttempt implements ResponseHandler {
 
   void send(UpstreamRequest request, Upstream upstream, LinkLoops loops) {
     long remainingNanos = call.deadlineNanos - ticker.nowNanos();
+    // A retry may have waited for the callback executor, or for the code that recreates it.
+    if (cancelled || call.isCompleted()) {
+      attempt.fail(ExternalFailures.cancelledBeforeSend());
+      return;
+    }
+    if (remainingNanos <= 0) {
+      attempt.fail(ExternalFailures.deadlineExpired(false));
+      return;
+    }
     Duration attemptTimeout = exchange.request().attemptTimeout();
     if (attemptTimeout != null && attemptTimeout.compareTo(Duration.ofNanos(remainingNanos)) < 0) {
       limitedByAttemptTimeout = true;
       remainingNanos = attemptTimeout.toNanos();
     }
-    UpstreamRequest prepared = prepare(request, remainingNanos);
+    UpstreamRequest prepared =
+        ExternalAttemptRequests.prepare(attempt, exchange, request, remainingNanos);
     EventLoop current = loops.current();
     try {
-      timer =
-          (current == null ? loops.next() : current)
-              .schedule(this::onTimeout, remainingNanos, TimeUnit.NANOSECONDS);
+      startTimer(current == null ? loops.next() : current, remainingNanos);
     } catch (RejectedExecutionException stopped) {
       failAsStopped();
       return;
@@ -84,42 +86,9 @@ final class ExternalAttempt implements ResponseHandler {
     }
   }
 
-  private UpstreamRequest prepare(UpstreamRequest request, long remainingNanos) {
-    StreamedBody stream = request.stream();
-    boolean collect = exchange.isMirrored() && request.aggregateLimit() < 0;
-    return new UpstreamRequest(
-        request.method(),
-        request.target(),
-        headers(request.headers(), remainingNanos),
-        request.body(),
-        stream == null ? null : exchange.track(stream),
-        call.policy.idempotent() && call.policy.maxAttempts() > 1,
-        collect ? call.service.maxPayload() : request.aggregateLimit());
-  }
-
-  private HttpHeaders headers(HttpHeaders original, long remainingNanos) {
-    TraceContext trace = attempt.trace();
-    boolean grpcTimeout = exchange.request().grpcTimeout();
-    if (trace == null && !grpcTimeout && !exchange.isMirrored()) {
-      return original;
-    }
-    HttpHeaders headers = original.copy();
-    if (trace != null) {
-      headers.set("traceparent", trace.traceparent());
-      if (!trace.state().isEmpty()) {
-        headers.set("tracestate", trace.state());
-      }
-    }
-    if (grpcTimeout) {
-      // The timeout is rounded up, so that this node's timer expires before the server's.
-      long millis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(remainingNanos)) + 1;
-      headers.set("grpc-timeout", Math.min(millis, MAX_GRPC_TIMEOUT_MILLIS) + "m");
-    }
-    String mirrorGroup = exchange.isMirrored() ? call.baggage.get(MirrorRule.HEADER) : null;
-    if (mirrorGroup != null) {
-      headers.set(MirrorRule.HEADER, mirrorGroup);
-    }
-    return headers;
+  private void startTimer(EventLoop loop, long delayNanos) {
+    timerLoop = loop;
+    timer = loop.schedule(this::onTimeout, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   void failAsStopped() {
@@ -136,6 +105,22 @@ final class ExternalAttempt implements ResponseHandler {
     Exchange current = inFlight;
     if (current != null) {
       current.cancel();
+    }
+  }
+
+  /** Replaces the attempt timeout with the call's deadline, which alone limits the body. */
+  @Override
+  public void onHead() {
+    ScheduledFuture<?> pending = timer;
+    EventLoop loop = timerLoop;
+    // The timer cannot be canceled once it has fired, and the attempt then fails as timed out.
+    if (limitedByAttemptTimeout && pending != null && loop != null && pending.cancel(false)) {
+      limitedByAttemptTimeout = false;
+      try {
+        startTimer(loop, call.deadlineNanos - ticker.nowNanos());
+      } catch (RejectedExecutionException stopped) {
+        // The node is stopping and closes its connections, which fails this exchange.
+      }
     }
   }
 
@@ -184,13 +169,9 @@ final class ExternalAttempt implements ResponseHandler {
     cancelTimer();
     boolean sent = failure.mayHaveStarted();
     if (timedOut && limitedByAttemptTimeout) {
-      attempt.fail(ExternalFailures.lost("No response was received within the request's timeout."));
+      attempt.fail(ExternalFailures.attemptTimedOut(sent, startedBefore()));
     } else if (timedOut || call.deadlineNanos - ticker.nowNanos() <= 0) {
-      String message =
-          sent
-              ? "No response was received before the deadline."
-              : "The deadline expired before the request was sent.";
-      attempt.fail(AttemptFailure.of(LinkFailure.DEADLINE, sent, message, null));
+      attempt.fail(ExternalFailures.deadlineExpired(sent));
     } else {
       attempt.fail(convert(failure));
     }
@@ -198,9 +179,11 @@ final class ExternalAttempt implements ResponseHandler {
 
   private AttemptFailure convert(UpstreamFailure failure) {
     return ExternalFailures.of(
-        failure,
-        exchange.request().http().aggregateLimit(),
-        call.history.started(Started.NO) != Started.NO);
+        failure, exchange.request().http().aggregateLimit(), startedBefore());
+  }
+
+  private boolean startedBefore() {
+    return call.history.started(Started.NO) != Started.NO;
   }
 
   private void cancelTimer() {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -102,13 +103,36 @@ final class ExternalFailures {
             failure.getCause() instanceof SSLException
                 ? "TLS handshake or certificate validation failed: "
                 : "The request could not be sent: ";
-        FailureCode code = startedBefore ? FailureCode.ENDPOINT_LOST : FailureCode.NO_ROUTE;
-        yield failure(code, false, Evidence.UNSENT, prefix + cause);
+        yield unsent(prefix + cause, startedBefore);
       }
     };
   }
 
-  static AttemptFailure lost(String message) {
+  static AttemptFailure attemptTimedOut(boolean sent, boolean startedBefore) {
+    return sent
+        ? lost("No response was received within the request's timeout.")
+        : unsent("No connection was available within the request's timeout.", startedBefore);
+  }
+
+  static AttemptFailure deadlineExpired(boolean sent) {
+    String message =
+        sent
+            ? "No response was received before the deadline."
+            : "The deadline expired before the request was sent.";
+    return AttemptFailure.of(LinkFailure.DEADLINE, sent, message, null);
+  }
+
+  static AttemptFailure cancelledBeforeSend() {
+    String message = "The call was canceled before the request was sent.";
+    return failure(FailureCode.CANCELLED, false, Evidence.FINAL, message);
+  }
+
+  private static AttemptFailure unsent(String message, boolean startedBefore) {
+    FailureCode code = startedBefore ? FailureCode.ENDPOINT_LOST : FailureCode.NO_ROUTE;
+    return failure(code, false, Evidence.UNSENT, message);
+  }
+
+  private static AttemptFailure lost(String message) {
     return failure(FailureCode.ENDPOINT_LOST, true, Evidence.MAY_HAVE_RUN, message);
   }
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param grpcTimeout whether each attempt sends the remaining time as {@code grpc-timeout}
  * @param recreate creates the request for each attempt after the first, or null to reuse {@code
  *     http}. It runs on the callback executor
- * @param attemptTimeout the maximum duration of one attempt, or null if only the deadline applies
+ * @param attemptTimeout the maximum time until the response headers of one attempt arrive, or null
+ *     if only the deadline applies
  * @hidden
  */
 @ApiStatus.Internal

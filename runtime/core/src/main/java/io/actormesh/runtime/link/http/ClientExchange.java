@@ -110,6 +110,9 @@ final class ClientExchange implements Exchange {
   void onHead(int receivedStatus, HttpHeaders receivedHeaders) {
     status = receivedStatus;
     headers = receivedHeaders;
+    if (!ended) {
+      handler.onHead();
+    }
   }
 
   void onData(ByteBuf data) {
