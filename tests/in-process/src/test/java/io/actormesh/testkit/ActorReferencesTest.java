@@ -34,20 +34,25 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests references and collections in messages, from a caller on the hosting node (0) and from
@@ -60,8 +65,65 @@ class ActorReferencesTest {
   private static final Map<String, ServiceContract<Command>> CONTRACTS =
       Map.of("cbor", Auction.contract("cbor"), "kryo", Auction.contract("kryo"));
 
+  private static final Queue<ActorRef<Event>> SUBSCRIBERS = new ConcurrentLinkedQueue<>();
+
+  sealed interface Event {}
+
+  record Created(String name) implements Event {}
+
+  record Deleted(String name) implements Event {}
+
+  sealed interface Relay {}
+
+  record Subscribe(ActorRef<Event> target, ActorRef<Done> replyTo) implements Relay {}
+
+  sealed interface Notifier {}
+
+  record NotifyCreated(ActorRef<Created> target, ActorRef<Done> replyTo) implements Notifier {}
+
+  record NotifyDeleted(ActorRef<Event> target, ActorRef<Done> replyTo) implements Notifier {}
+
+  private static ServiceContract<Relay> relayContract(String suffix) {
+    return ServiceContract.of("relay-" + suffix, Relay.class);
+  }
+
+  private static ServiceContract<Notifier> notifierContract(String suffix) {
+    return ServiceContract.of("notifier-" + suffix, Notifier.class);
+  }
+
+  private static Behavior<Relay> relay() {
+    return Behaviors.receiveMessage(
+        message -> {
+          Subscribe subscribe = (Subscribe) message;
+          SUBSCRIBERS.add(subscribe.target());
+          subscribe.replyTo().tell(Done.done());
+          return Behaviors.same();
+        });
+  }
+
+  private static Behavior<Notifier> notifier() {
+    return Behaviors.receiveMessage(
+        message -> {
+          if (message instanceof NotifyCreated created) {
+            created.target().tell(new Created("a"));
+            created.replyTo().tell(Done.done());
+          } else if (message instanceof NotifyDeleted deleted) {
+            deleted.target().tell(new Deleted("a"));
+            deleted.replyTo().tell(Done.done());
+          }
+          return Behaviors.same();
+        });
+  }
+
   @EachNode
   static void node(MeshNodeBuilder node, int index) {
+    for (String suffix : List.of("known", "unknown")) {
+      if (index == 1) {
+        node.host(relayContract(suffix), ActorReferencesTest::relay);
+      } else if (index == 2) {
+        node.host(notifierContract(suffix), ActorReferencesTest::notifier);
+      }
+    }
     if (index == 0) {
       CONTRACTS.values().forEach(contract -> node.host(contract, Auction::create).expose(contract));
     }
@@ -124,6 +186,35 @@ class ActorReferencesTest {
 
     follower.expectMessage(TIMEOUT, new Raised("Bob", 9));
     follower.stop();
+  }
+
+  /** Node 0 owns the actor, node 1 forwards its reference, and node 2 sends the messages. */
+  @ParameterizedTest
+  @ValueSource(strings = {"known", "unknown"})
+  void forwardedReferenceWorksWithAndWithoutNarrowing(String original, MeshCluster mesh)
+      throws Exception {
+    TestProbe<Event> owner = TestProbe.create(mesh.node(0).system());
+    ServiceContract<Notifier> notifier = notifierContract(original);
+    ServiceClient<Notifier> forwarder = mesh.node(1).client(notifier).withDeadline(TIMEOUT);
+    if (original.equals("known")) {
+      var unused = mesh.node(2).client(relayContract(original));
+    }
+    mesh.node(0)
+        .client(relayContract(original))
+        .withDeadline(TIMEOUT)
+        .<Done>ask(replyTo -> new Subscribe(owner.ref(), replyTo))
+        .get();
+    ActorRef<Event> received = SUBSCRIBERS.remove();
+
+    forwarder.<Done>ask(replyTo -> new NotifyDeleted(received, replyTo)).get();
+    owner.expectMessage(TIMEOUT, new Deleted("a"));
+
+    if (original.equals("unknown")) {
+      var unused = mesh.node(0).client(notifier);
+    }
+    forwarder.<Done>ask(replyTo -> new NotifyCreated(received.narrow(), replyTo)).get();
+    owner.expectMessage(TIMEOUT, new Created("a"));
+    owner.stop();
   }
 
   @ParameterizedTest

@@ -4,7 +4,7 @@ import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,9 @@ final class JsonParameters {
 
   private static Object value(Shape shape, MapKeyText parser, List<String> values) {
     if (shape instanceof Shape.Items items) {
-      List<Object> elements = values.stream().map(value -> read(parser, value)).toList();
+      // A component can be declared as an ArrayList, a HashSet or a LinkedHashSet.
+      List<Object> elements = new ArrayList<>(values.size());
+      values.forEach(value -> elements.add(read(parser, value)));
       return items.rawType() == Set.class ? toSet(elements) : elements;
     }
     if (values.size() != 1) {
@@ -142,7 +144,7 @@ final class JsonParameters {
     if (unique.size() != elements.size()) {
       throw FieldProblem.unreadable("duplicate element in a set");
     }
-    return Collections.unmodifiableSet(unique);
+    return unique;
   }
 
   static Map<String, List<String>> toMultiValued(Map<String, String> parameters) {

@@ -19,12 +19,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * ID and Pekko's serialization format of the reference.
  *
  * <p>The node that first sends a reference supplies the type ID. Messages to the reference return
- * this ID, so that the node can decode them with its own version of the contract. This class is
- * thread-safe.
+ * this ID, so that the node can decode them with its own version of the contract.
+ *
+ * <p>If a node forwards a reference in a field of another type, the text ends with {@code
+ * narrowed}, because the field's encoding does not match the ID. The receiver then uses the type
+ * that it knows under the ID, or else the field's type and ID. This class is thread-safe.
  */
 public final class ActorReferences implements ReferenceText {
 
-  private static final Pattern TEXT = Pattern.compile("([0-9a-f]{16}) (\\S{1,2048})");
+  private static final String NARROWED = " narrowed";
+  private static final Pattern TEXT =
+      Pattern.compile("([0-9a-f]{16}) (\\S{1,2048})(" + NARROWED + ")?");
 
   private final ActorRefResolver resolver;
   private final ConcurrentMap<String, MessageType> types;
@@ -68,8 +73,12 @@ public final class ActorReferences implements ReferenceText {
 
   @Override
   public String write(Shape.Reference shape, ActorRef<?> reference) {
-    String typeId = SerializingRef.typeIdOf(reference).orElse(shape.id());
-    return typeId + " " + resolver.toSerializationFormat(reference);
+    String path = resolver.toSerializationFormat(reference);
+    SerializingRef received = SerializingRef.of(reference).orElse(null);
+    if (received == null || shape.message().isEmpty()) {
+      return shape.id() + " " + path;
+    }
+    return received.typeId() + " " + path + (received.type().isTypeOf(shape) ? "" : NARROWED);
   }
 
   @Override
@@ -80,8 +89,18 @@ public final class ActorReferences implements ReferenceText {
       throw new IllegalArgumentException("expected an actor reference");
     }
     ActorRef<?> resolved = resolver.resolveActorRef(parts.group(2));
+    String typeId = parts.group(1);
     MessageType type = types.get(shape.id());
-    return type == null ? resolved : SerializingRef.wrapIfRemote(resolved, type, parts.group(1));
+    if (type == null) {
+      return resolved;
+    }
+    if (parts.group(3) == null) {
+      return SerializingRef.wrapIfRemote(resolved, type, typeId);
+    }
+    MessageType original = types.get(typeId);
+    return original == null
+        ? SerializingRef.wrapIfRemote(resolved, type, shape.id())
+        : SerializingRef.wrapIfRemote(resolved, original, typeId);
   }
 
   /**

@@ -50,6 +50,12 @@ final class MessageType {
     return shape;
   }
 
+  /** Returns whether a reference accepts the same Java type, in this contract or in another. */
+  boolean isTypeOf(Shape.Reference other) {
+    return shape.status() == other.status()
+        && other.message().filter(each -> each.rawType() == message.rawType()).isPresent();
+  }
+
   /**
    * Returns whether the contract describes the message. Any other message, including an error
    * reply, is left to Pekko's serialization bindings.

@@ -41,13 +41,23 @@ final class SerializingRef extends InternalActorRef implements ActorRefScope {
   }
 
   /**
-   * Returns the type ID with which the reference was received, or empty if it was not received in a
-   * message of a contract.
+   * Returns the wrapper of a reference, or empty if the reference was not received in a message of
+   * a contract.
    */
-  static Optional<String> typeIdOf(org.apache.pekko.actor.typed.ActorRef<?> reference) {
+  static Optional<SerializingRef> of(org.apache.pekko.actor.typed.ActorRef<?> reference) {
     return Adapter.toClassic(reference) instanceof SerializingRef received
-        ? Optional.of(received.typeId)
+        ? Optional.of(received)
         : Optional.empty();
+  }
+
+  /** Returns the type with which this node encodes the messages. */
+  MessageType type() {
+    return type;
+  }
+
+  /** Returns the ID under which the actor's node decodes the messages. */
+  String typeId() {
+    return typeId;
   }
 
   @Override

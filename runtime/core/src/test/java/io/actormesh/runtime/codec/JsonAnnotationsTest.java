@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -42,7 +43,11 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shapes;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -182,6 +187,88 @@ class JsonAnnotationsTest {
     assertThat(write(ListedByJavaName.class, new ListedByJavaName("SECRET"))).isEqualTo("{}");
     assertThat(write(Ordered.class, new Ordered(1, 2))).isEqualTo("{\"b\":2,\"sum\":3,\"a\":1}");
     assertThat(write(WithGetter.class, new WithGetter(1))).isEqualTo("{\"a\":1}");
+  }
+
+  record Card(@JsonIgnore String number) {
+    @Override
+    public String number() {
+      return number;
+    }
+
+    @JsonProperty
+    String getNumber() {
+      return "**" + number.substring(number.length() - 2);
+    }
+  }
+
+  record Pin(@JsonIgnore String code) {
+    @Override
+    public String code() {
+      return code;
+    }
+
+    @JsonGetter("digits")
+    int getCode() {
+      return code.length();
+    }
+  }
+
+  static final class Token {
+    private String text = "SECRET";
+
+    public String getText() {
+      return text;
+    }
+
+    @JsonProperty
+    String text() {
+      return "**";
+    }
+  }
+
+  @Test
+  void annotatedGetterReplacesTheRawValue() {
+    assertThat(write(Card.class, new Card("SECRET42"))).isEqualTo("{\"number\":\"**42\"}");
+    assertThat(write(Pin.class, new Pin("SECRET"))).isEqualTo("{\"digits\":6}");
+    assertThat(write(Token.class, new Token())).isEqualTo("{\"text\":\"**\"}");
+    assertThat(stored(Card.class).toJson(new Card("SECRET42"))).doesNotContain("SECRET");
+    assertThat(stored(Pin.class).toJson(new Pin("SECRET"))).doesNotContain("SECRET");
+  }
+
+  record Post(Instant published, @JsonProperty("is_published") boolean isPublished) {}
+
+  @Test
+  void accessorOfOneFieldIsNotTheGetterOfAnother() throws IOException {
+    Post post = new Post(Instant.EPOCH, true);
+    String json = "{\"published\":\"1970-01-01T00:00:00Z\",\"is_published\":true}";
+
+    assertThat(write(Post.class, post)).isEqualTo(json);
+    assertThat(read(Post.class, json)).isEqualTo(post);
+  }
+
+  sealed interface Catalog {}
+
+  @SuppressWarnings("NonApiType") // The test needs the concrete types.
+  record Search(
+      ArrayList<Integer> ids,
+      HashSet<String> tags,
+      LinkedHashSet<String> sort,
+      ActorRef<String> replyTo)
+      implements Catalog {}
+
+  @Test
+  void parametersFillConcreteCollections() {
+    Operation<Catalog> operation = ServiceContract.of("catalog", Catalog.class).operations().get(0);
+
+    Search search =
+        (Search)
+            new JsonMessages()
+                .read(
+                    operation, "{}".getBytes(UTF_8), Map.of("ids", "1", "tags", "a", "sort", "b"));
+
+    assertThat(search.ids()).containsExactly(1);
+    assertThat(search.tags()).containsExactly("a");
+    assertThat(search.sort()).containsExactly("b");
   }
 
   @Test

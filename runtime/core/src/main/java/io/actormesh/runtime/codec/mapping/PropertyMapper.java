@@ -57,19 +57,17 @@ final class PropertyMapper {
   }
 
   /**
-   * Returns the field of a component. If the getter returns another type than the component has, a
-   * second field with the same name is used for replies.
+   * Returns the field of a component. If the getter returns another type than the component has, or
+   * masks an ignored record component, a second field with the same name is used for replies.
    */
   List<JsonField> component(int index, List<MappingProblem> problems) {
     Component component = shape.components().get(index);
     Declaration declaration = shape.declaration(index);
-    Optional<Method> getter =
-        property
-            .getter()
-            .filter(method -> !owner.type.isRecord())
-            .filter(method -> rules.detects(method) || property.isExplicitlyReadable());
+    Optional<Method> getter = componentGetter();
+    // Operators read components directly, so an ignored one must be hidden from them as well.
+    boolean masked = getter.isPresent() && owner.type.isRecord() && property.hasIgnoredField();
     boolean converted =
-        getter.filter(method -> !PropertyTypes.hasTypeOf(component, method)).isPresent();
+        masked || getter.filter(method -> !PropertyTypes.hasTypeOf(component, method)).isPresent();
     boolean readable =
         declaration.readable()
             || getter.isPresent()
@@ -87,7 +85,7 @@ final class PropertyMapper {
             aliases(),
             component.shape(),
             input,
-            output,
+            masked ? Output.SECRET : output,
             input == Input.ACCEPTED && (component.required() || property.isRequired()),
             Inclusion.of(
                 owner,
@@ -99,6 +97,22 @@ final class PropertyMapper {
         ? Stream.concat(Stream.of(field), computed(getter.orElseThrow(), problems).stream())
             .toList()
         : List.of(field);
+  }
+
+  /**
+   * Returns the method whose result replaces the component's value in replies. In a record, this is
+   * an annotated getter other than the component's accessor.
+   */
+  private Optional<Method> componentGetter() {
+    if (owner.type.isRecord()) {
+      return property
+          .annotatedGetters()
+          .filter(method -> !method.getName().equals(property.name))
+          .findFirst();
+    }
+    return property
+        .getter()
+        .filter(method -> rules.detects(method) || property.isExplicitlyReadable());
   }
 
   /** Returns the field of a getter, or empty if its type has no JSON form. */

@@ -44,6 +44,7 @@ final class PropertyMembers {
         owner.methods.stream()
             .filter(
                 method -> isGetter(method) && (hasName(method) || sourceName(method).equals(name)))
+            .filter(method -> !isAccessorOfOtherField(owner, method))
             .sorted(Comparator.comparing(method -> !hasName(method)))
             .toList();
     this.setters =
@@ -63,6 +64,18 @@ final class PropertyMembers {
                 .filter(annotation -> !others.contains(annotation))
                 .toList());
     this.all = onGetters.then(onField).then(onParameter).then(onSetters);
+  }
+
+  /**
+   * Returns whether the method has the exact name of another property's field. For example, {@code
+   * isPublished()} belongs to a field {@code isPublished}, and not to a field {@code published}.
+   */
+  private boolean isAccessorOfOtherField(ClassMembers owner, Method method) {
+    String accessor = sourceName(method);
+    return !accessor.equals(name)
+        && owner.fields.stream()
+            .filter(each -> !Modifier.isTransient(each.getModifiers()))
+            .anyMatch(each -> each.getName().equals(accessor));
   }
 
   private JacksonAnnotations creatorParameters(ClassMembers owner) {
@@ -142,6 +155,10 @@ final class PropertyMembers {
     return Stream.of(onGetters, onField, onParameter, onSetters).anyMatch(PropertyMembers::ignores);
   }
 
+  boolean hasIgnoredField() {
+    return ignores(onField);
+  }
+
   boolean isIgnoredInReplies() {
     return isIgnored() && !includes(onGetters);
   }
@@ -170,16 +187,23 @@ final class PropertyMembers {
     return member.has("JsonIgnore") || member.has("JsonBackReference");
   }
 
+  /** Returns the getters that {@code JsonProperty} or {@code JsonGetter} selects for replies. */
+  Stream<Method> annotatedGetters() {
+    return getters.stream().filter(method -> includes(JacksonAnnotations.on(List.of(method))));
+  }
+
   /** Returns the method that supplies the value for replies, if there is one. */
   Optional<Method> getter() {
+    return annotatedGetters().findFirst().or(this::visibleGetter);
+  }
+
+  private Optional<Method> visibleGetter() {
     boolean fieldVisible =
         field.filter(each -> !Modifier.isPrivate(each.getModifiers())).isPresent();
     return getters.stream()
         .filter(
             method ->
-                includes(onGetters)
-                    || (!Modifier.isPrivate(method.getModifiers())
-                        && (hasName(method) || !fieldVisible)))
+                !Modifier.isPrivate(method.getModifiers()) && (hasName(method) || !fieldVisible))
         .findFirst();
   }
 }
