@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 
 /**
  * An HTTP/2 service behind the proxy. It echoes the body and the trailers of a request, unless the
- * method is {@code Reset} or {@code Quiet}.
+ * method is {@code Reset}, {@code Quiet}, {@code Blocked} (never reads the body) or {@code Short}
+ * (declares a longer response than it echoes).
  */
 final class ProxiedGrpcServer {
 
@@ -76,14 +77,23 @@ final class ProxiedGrpcServer {
       if (frame instanceof Http2HeadersFrame head && path.isEmpty()) {
         path = head.headers().path().toString();
         requests.add(head.headers());
-        openStreams.incrementAndGet();
-        context.channel().closeFuture().addListener(closed -> openStreams.decrementAndGet());
+        if (path.endsWith("/Blocked")) {
+          // This stream is not counted, because Netty does not close a channel with unread frames.
+          context.channel().config().setAutoRead(false);
+        } else {
+          openStreams.incrementAndGet();
+          context.channel().closeFuture().addListener(closed -> openStreams.decrementAndGet());
+        }
+        Http2Headers response = new DefaultHttp2Headers().status("200");
+        if (path.endsWith("/Short")) {
+          response.setInt("content-length", 100);
+        }
         write(
             context,
             path.endsWith("/Reset")
                 ? new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR)
-                : new DefaultHttp2HeadersFrame(new DefaultHttp2Headers().status("200")));
-      } else if (!path.endsWith("/Echo")) {
+                : new DefaultHttp2HeadersFrame(response));
+      } else if (!path.endsWith("/Echo") && !path.endsWith("/Short")) {
         ReferenceCountUtil.release(frame);
       } else if (frame instanceof Http2HeadersFrame trailers) {
         write(context, new DefaultHttp2HeadersFrame(trailers.headers(), true));

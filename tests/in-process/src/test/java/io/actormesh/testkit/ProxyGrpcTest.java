@@ -194,6 +194,39 @@ class ProxyGrpcTest {
   }
 
   @Test
+  void idleTimeoutEndsABlockedUploadButNotAQuietStream() throws Exception {
+    String config =
+        CONFIG.formatted(server.port)
+            + "actormesh.ingress { request-timeout = 1 s, idle-timeout = 2 s }";
+    try (MeshCluster proxy = MeshCluster.builder().nodes(1).config(config).start()) {
+      GrpcCall quiet = new GrpcCall(proxy, "Quiet", "", subscriber -> {});
+      await().until(() -> server.openStreams.get() == 1);
+      StreamedBody endless =
+          subscriber ->
+              Source.repeat(ByteString.fromArray(new byte[16_384]))
+                  .runWith(
+                      Sink.<ByteString>asPublisher(AsPublisher.WITHOUT_FANOUT),
+                      proxy.node(0).system())
+                  .subscribe(subscriber);
+
+      HttpHeaders status = new GrpcCall(proxy, "Blocked", "", endless).status();
+
+      assertThat(status.get("grpc-status")).isEqualTo("4");
+      assertThat(status.get("grpc-message")).contains("idle-timeout");
+      assertThat(quiet).isNotDone();
+      quiet.exchange.cancel();
+    }
+    await().until(() -> server.openStreams.get() == 0);
+  }
+
+  @Test
+  void responseThatIsShorterThanItsContentLengthFails() throws Exception {
+    HttpHeaders status = new GrpcCall(mesh, "Short", "", null).status();
+
+    assertThat(status.get("grpc-status")).isEqualTo("14");
+  }
+
+  @Test
   @Tag("extended")
   void passesTheOfficialInteropCases() throws Exception {
     assumeTrue(GrpcInterop.isInstalled(), "gRPC's interop client and server are not installed");

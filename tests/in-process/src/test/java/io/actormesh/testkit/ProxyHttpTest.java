@@ -176,6 +176,8 @@ class ProxyHttpTest {
         "/billing/%61dmin/x",
         "/billing/admin%2Fx",
         "/billing/admin;a=b/x",
+        "/billing/;%2Fb/admin/x",
+        "/billing/;%5Cb/ADMIN%2Fx",
         "/billing/ADMIN/x",
         "/billing/admin%5Cx",
         "/billing/admin",
@@ -214,6 +216,9 @@ class ProxyHttpTest {
     assertThat(send("POST /billing/a", "Content-Type: application/grpc"))
         .startsWith("HTTP/1.1 400")
         .contains("grpc-service");
+    assertThat(send("POST /billing/a", "Content-Type: application/grpc-web+proto"))
+        .startsWith("HTTP/1.1 400")
+        .contains("gRPC-Web is not supported");
   }
 
   @Test

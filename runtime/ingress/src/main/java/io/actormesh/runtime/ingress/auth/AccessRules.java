@@ -20,18 +20,22 @@ public final class AccessRules {
     }
 
     boolean appliesTo(GuardedRequest request) {
-      // Only a deny rule also matches the normalized path, so that normalization never grants
-      // access.
-      return routes.stream()
-          .anyMatch(
-              pattern ->
-                  pattern.matches(request.method(), request.path())
-                      || (!allow && matchesNormalized(pattern, request)));
+      String method = request.method();
+      if (allow) {
+        // Normalization never grants access, and a server may split a segment at an encoded slash.
+        return matches(method, request.path())
+            && (request.separatedPath().equals(request.path())
+                || matches(method, request.separatedPath()));
+      }
+      String normalized = request.normalizedPath();
+      return matches(method, request.path())
+          || matches(method, normalized)
+          || (!normalized.equals("/") && matches(method, normalized + '/'))
+          || request.aliases().stream().anyMatch(alias -> matches(method, alias));
     }
 
-    private static boolean matchesNormalized(RoutePattern pattern, GuardedRequest request) {
-      return pattern.matches(request.method(), request.normalizedPath())
-          || request.aliases().stream().anyMatch(path -> pattern.matches(request.method(), path));
+    private boolean matches(String method, String requestPath) {
+      return routes.stream().anyMatch(pattern -> pattern.matches(method, requestPath));
     }
   }
 

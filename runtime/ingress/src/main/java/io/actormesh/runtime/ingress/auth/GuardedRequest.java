@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -16,15 +17,17 @@ import org.apache.pekko.http.scaladsl.model.Uri;
  * @param normalizedPath the fully decoded path without empty segments and dot segments. A route may
  *     treat several paths as this one: for example, {@code getFromDirectory} ignores repeated
  *     slashes
+ * @param separatedPath the path as seen by a server that treats {@code %2F} and backslashes as
+ *     separators. It equals {@code path} unless the request is proxied
  * @param aliases further paths that the server of a proxied request may treat as this one
  */
 public record GuardedRequest(
-    String method, String path, String normalizedPath, List<String> aliases) {
+    String method, String path, String normalizedPath, String separatedPath, List<String> aliases) {
 
   private static final Pattern PARAMETERS = Pattern.compile(";[^/]*");
 
   public GuardedRequest(String method, String path, String normalizedPath) {
-    this(method, path, normalizedPath, List.of());
+    this(method, path, normalizedPath, path, List.of());
   }
 
   /**
@@ -34,14 +37,28 @@ public record GuardedRequest(
    */
   public static GuardedRequest ofProxied(HttpRequest request) {
     GuardedRequest plain = of(request);
-    String bare =
-        normalize(PARAMETERS.matcher(plain.normalizedPath.replace('\\', '/')).replaceAll(""));
-    String lowercase = bare.toLowerCase(Locale.ROOT);
+    // Servers remove path parameters either after decoding or, like Tomcat, before it.
+    List<String> aliases = new ArrayList<>(8);
+    addAliases(aliases, stripParameters(separate(plain.normalizedPath)));
+    addAliases(aliases, separate(stripParameters(plain.path)));
     return new GuardedRequest(
-        plain.method,
-        plain.path,
-        plain.normalizedPath,
-        List.of(bare, bare + '/', lowercase, lowercase + '/'));
+        plain.method, plain.path, plain.normalizedPath, separate(plain.path), List.copyOf(aliases));
+  }
+
+  private static void addAliases(List<String> aliases, String path) {
+    String bare = normalize(path);
+    if (!aliases.contains(bare)) {
+      String lowercase = bare.toLowerCase(Locale.ROOT);
+      aliases.addAll(List.of(bare, bare + '/', lowercase, lowercase + '/'));
+    }
+  }
+
+  private static String stripParameters(String path) {
+    return PARAMETERS.matcher(path).replaceAll("");
+  }
+
+  private static String separate(String path) {
+    return path.replace("%2F", "/").replace('\\', '/');
   }
 
   public static GuardedRequest of(HttpRequest request) {

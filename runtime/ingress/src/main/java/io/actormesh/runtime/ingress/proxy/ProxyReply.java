@@ -66,6 +66,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     timeouts = new StreamTimeouts(route, loop, this::abort);
     timeouts.watch(
         () -> relay == null && requestBody != null && requestBody.isWaitingForClient(),
+        () -> requestBody != null && requestBody.isWaitingForService(),
         () -> relay != null && relay.isWaitingForClient());
   }
 
@@ -88,8 +89,11 @@ final class ProxyReply implements ResponseRelay.Listener {
       return;
     }
     ResponseStream body = result.stream();
+    long expectedBytes = ProxyResponses.expectedBytes(result, request);
     if (body != null) {
-      startStreaming(result, body);
+      startStreaming(result, body, expectedBytes);
+    } else if (expectedBytes >= 0 && expectedBytes != result.body().size()) {
+      onLengthMismatch();
     } else if (!ended) {
       HttpResponse converted = route.responses.complete(result, request);
       recordGrpcStatus(result.trailers());
@@ -104,7 +108,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     }
   }
 
-  private void startStreaming(UpstreamResponse result, ResponseStream body) {
+  private void startStreaming(UpstreamResponse result, ResponseStream body, long expectedBytes) {
     try {
       if (!ended) {
         openStream();
@@ -125,7 +129,7 @@ final class ProxyReply implements ResponseRelay.Listener {
       timeouts.addDeadline(left, timeout, () -> true);
     }
     timeouts.onResponseChunk();
-    relay = new ResponseRelay(loop, body, this);
+    relay = new ResponseRelay(loop, body, expectedBytes, this);
     response.complete(request.respond(route.responses.streamed(result, relay)));
   }
 
@@ -159,6 +163,12 @@ final class ProxyReply implements ResponseRelay.Listener {
     abort(
         StreamEnd.FAILED,
         ProblemDetails.of(FailureCode.ENDPOINT_LOST, "The service's response ended prematurely."));
+  }
+
+  @Override
+  public void onLengthMismatch() {
+    String detail = "The service's response body does not match its Content-Length.";
+    abort(StreamEnd.FAILED, ProblemDetails.of(FailureCode.ENDPOINT_LOST, detail));
   }
 
   @Override

@@ -71,6 +71,11 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     return requested && !ended;
   }
 
+  /** Returns whether the service has not accepted the part of the body that has arrived. */
+  boolean isWaitingForService() {
+    return ended ? reader != null : !requested;
+  }
+
   /** Returns the bytes that have arrived, and from now on reads only on demand. */
   ByteString endPrefetch() {
     prefetching = false;

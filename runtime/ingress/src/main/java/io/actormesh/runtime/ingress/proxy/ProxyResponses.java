@@ -99,6 +99,15 @@ final class ProxyResponses {
     return HttpResponse.create().withStatus(status).withHeaders(fields(response.headers()));
   }
 
+  /** Returns the number of body bytes that a response must have, or -1 if it is unspecified. */
+  static long expectedBytes(UpstreamResponse response, AttachedRequest request) {
+    boolean bodiless =
+        response.status() == 204
+            || response.status() == 304
+            || request.http().method().value().equals("HEAD");
+    return bodiless ? -1 : length(response).orElse(-1);
+  }
+
   private static OptionalLong length(UpstreamResponse response) {
     String declared = response.headers().get(CONTENT_LENGTH);
     try {

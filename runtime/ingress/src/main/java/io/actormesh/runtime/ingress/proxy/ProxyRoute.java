@@ -74,7 +74,7 @@ final class ProxyRoute {
     if (!settings.grpc() && resemblesGrpc(request.client().contentType())) {
       throw ProxyProblems.invalid(
           "A gRPC request requires HTTP/2, the content type application/grpc, and a proxy route"
-              + " with grpc-service.");
+              + " with grpc-service. gRPC-Web is not supported.");
     }
     if (settings.grpc() && !request.http().method().value().equals("POST")) {
       throw ProxyProblems.invalid("A gRPC request must use the method POST.");
@@ -82,9 +82,7 @@ final class ProxyRoute {
   }
 
   private static boolean resemblesGrpc(@Nullable String contentType) {
-    return contentType != null
-        && contentType.regionMatches(true, 0, "application/grpc", 0, 16)
-        && !contentType.startsWith("application/grpc-web");
+    return contentType != null && contentType.regionMatches(true, 0, "application/grpc", 0, 16);
   }
 
   private final class Match implements AttachedRoute {

@@ -27,19 +27,31 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
     void onResponseFailure(Throwable cause);
 
+    /** Reports a body that is shorter or longer than its {@code Content-Length}. */
+    void onLengthMismatch();
+
     void onClientGone();
   }
 
   private final EventExecutor loop;
   private final ResponseStream source;
+  private final long expectedBytes;
   private final Listener listener;
   private @Nullable Subscriber<? super ByteString> client;
   private @Nullable Subscription subscription;
   private @Nullable List<HttpHeader> trailers;
+  private long receivedBytes;
   private long demand;
   private boolean ended;
 
-  ResponseRelay(EventExecutor loop, ResponseStream source, Listener listener) {
+  /**
+   * Creates a relay.
+   *
+   * @param expectedBytes the declared length of the body, or -1. Forwarding a different number of
+   *     bytes would desynchronize the client's HTTP/1.1 connection
+   */
+  ResponseRelay(EventExecutor loop, ResponseStream source, long expectedBytes, Listener listener) {
+    this.expectedBytes = expectedBytes;
     this.loop = loop;
     this.source = source;
     this.listener = listener;
@@ -118,7 +130,10 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
     Loops.run(
         loop,
         () -> {
-          if (client != null) {
+          receivedBytes += chunk.size();
+          if (expectedBytes >= 0 && receivedBytes > expectedBytes) {
+            listener.onLengthMismatch();
+          } else if (client != null) {
             demand--;
             listener.onResponseChunk(chunk.size());
             client.onNext(chunk);
@@ -128,7 +143,15 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void onComplete() {
-    Loops.run(loop, () -> listener.onResponseEnd(source.trailers()));
+    Loops.run(
+        loop,
+        () -> {
+          if (receivedBytes < expectedBytes) {
+            listener.onLengthMismatch();
+          } else {
+            listener.onResponseEnd(source.trailers());
+          }
+        });
   }
 
   @Override

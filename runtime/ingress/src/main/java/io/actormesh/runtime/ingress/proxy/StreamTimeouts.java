@@ -59,19 +59,25 @@ final class StreamTimeouts {
   }
 
   /**
-   * Starts checking for a stream that makes no progress. A gRPC stream may be quiet for any time.
+   * Starts checking for a stream that makes no progress. A gRPC stream may be quiet for any time,
+   * unless the service blocks its request body.
    *
    * @param awaitingUpload whether the service waits for the client to send more of the request
+   * @param awaitingService whether the service has not accepted the previous request chunk
    * @param awaitingReader whether the client has not accepted the previous response chunk
    */
-  void watch(BooleanSupplier awaitingUpload, BooleanSupplier awaitingReader) {
+  void watch(
+      BooleanSupplier awaitingUpload,
+      BooleanSupplier awaitingService,
+      BooleanSupplier awaitingReader) {
     Duration write = route.ingress.stream().writeTimeout();
     Duration body = route.ingress.requests().bodyTimeout();
     Duration idle = route.ingress.connections().idleTimeout();
     Runnable check =
         () -> {
           long now = route.ticker.nowNanos();
-          long quietNanos = route.settings.grpc() ? 0 : now - lastProgressNanos;
+          boolean mayBeQuiet = route.settings.grpc() && !awaitingService.getAsBoolean();
+          long quietNanos = mayBeQuiet ? 0 : now - lastProgressNanos;
           if (awaitingReader.getAsBoolean() && now - lastResponseChunkNanos > write.toNanos()) {
             abort.accept(
                 StreamEnd.STALLED,

@@ -22,6 +22,8 @@ class PathAccessRulesTest {
     "/files/secret/*, GET, /files/x%2F..%2Fsecret/a, true",
     "/files/secret/*, GET, /files/secret/a%0Ab, true",
     "/files/secret/*, GET, /files/secrets, false",
+    "/files/secret/*, GET, /files//secret/, true",
+    "/*/*, GET, /, false",
     "/admin, GET, /admin/, true",
     "/café, GET, /caf%C3%A9, true",
     "GET /export/{id}.csv, GET, /export/7.csv, true",
@@ -42,6 +44,22 @@ class PathAccessRulesTest {
   @CsvSource({"/public/a, true", "/public%2Fa, false", "/admin/x%2F..%2F..%2Fpublic/a, false"})
   void allowRuleCoversOnlyThePathThatRoutesSee(String path, boolean allowed) {
     assertThat(allows(rules("deny", "allow", "/public/*"), "GET", path)).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/users/{id}, /users/7, true",
+    "/users/{id}, /users/7%2Fsecrets, false",
+    "/users/{id}, /users/7%2fsecrets, false",
+    "/users/{id}, /users/7%5Csecrets, false",
+    "/users/*, /users/7%2Fsecrets, true",
+    "/users/*, /users%2F7, false"
+  })
+  void allowRuleOfAProxyRouteMustAlsoMatchWithEncodedSeparators(
+      String pattern, String path, boolean allowed) {
+    RouteAccess access =
+        rules("deny", "allow", pattern).ofProxied(HttpRequest.create(path), "billing", "GET");
+    assertThat(access.allows(AuthenticatedCaller.ANONYMOUS)).isEqualTo(allowed);
   }
 
   @Test
