@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host.dispatch;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,9 @@ public final class BlockingPool extends BorrowedExecutor {
             threads,
             1,
             TimeUnit.MINUTES,
-            new LinkedTransferQueue<>(),
+            // In JDK 17, a timed poll of LinkedTransferQueue can miss its timeout (JDK-8301341),
+            // which keeps idle threads alive.
+            new LinkedBlockingQueue<>(),
             task -> {
               Thread thread = factory.newThread(task);
               thread.setName("actormesh-blocking-" + service + "-" + sequence.incrementAndGet());
