@@ -123,6 +123,8 @@ class OverloadedMeshTest {
               () ->
                   goodput(guarded) > 0.5 * Counter.PER_SECOND
                       && goodput(guarded) > 3 * goodput(open)
+                      && guarded.recentSamples(WINDOW_NANOS).stream()
+                          .anyMatch(sample -> sample.outcome().equals(OVERLOADED))
                       && medianLatency(guarded, false) < medianLatency(guarded, true));
       System.out.printf(
           "RESULT goodput with a capacity of %d/s and %d/s offered: %.0f/s with limits,"
