@@ -51,6 +51,8 @@ class BlockingServiceTest {
                 actormesh.dispatchers.service.fork-join-executor.parallelism-max = 2
                 actormesh.services {
                   default.deadline = 60 s
+                  # Other algorithms may pick an instance that is already blocked.
+                  default.balance.algorithm = round-robin
                   stateless { execution = blocking, instances = 4 }
                   single.execution = blocking
                   keyed { execution = blocking, blocking-threads = 3 }
