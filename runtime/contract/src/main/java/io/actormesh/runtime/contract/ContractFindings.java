@@ -12,8 +12,8 @@ final class ContractFindings {
   private String alternative = "";
 
   /**
-   * Runs a task, and appends a second way to fix them to the problems that it finds. An inner
-   * alternative replaces an outer one.
+   * Runs a task and appends an alternative fix to each finding that the task reports. In nested
+   * calls, only the innermost alternative is appended.
    */
   <T> T withAlternative(String fix, Supplier<T> task) {
     String outer = alternative;

@@ -122,7 +122,7 @@ final class RecordMapper {
       // Protobuf cannot distinguish an empty collection from an absent one, so it stays empty.
       defaulted[component] = nullable && codec instanceof SingularField;
     }
-    // A getter that returns another type than its field needs a protobuf field of its own.
+    // A getter whose type differs from its field's type needs a separate protobuf field.
     boolean converted = computed && mapping.component(javaName).isPresent();
     String jsonName = converted ? javaName + "Output" : javaName;
     fields.add(

@@ -33,7 +33,10 @@ public final class Lab {
 
   public record Note(String text) implements Command {}
 
-  /** Sends padded numbers, and then does what {@code end} says: "complete", "fail" or "wait". */
+  /**
+   * Streams padded numbers. The value of {@code end} selects how the stream ends: "complete",
+   * "fail" or "wait".
+   */
   public record Count(int to, int padding, String end, ActorRef<Source<String, NotUsed>> replyTo)
       implements Command {}
 
