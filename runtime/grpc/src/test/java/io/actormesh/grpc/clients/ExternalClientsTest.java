@@ -107,13 +107,8 @@ class ExternalClientsTest {
     }
   }
 
-  /**
-   * The clients have no retry policy, and the operation is not idempotent. This test currently
-   * fails in about half of all runs, because a drain sometimes closes a connection with one call on
-   * it.
-   */
+  /** The clients have no retry policy, and the operation is not idempotent. */
   @Test
-  @Tag("soak")
   void rollingRestartLosesNoCall(JvmMesh mesh) throws Exception {
     try (ClientProcess node = node("load");
         ClientProcess java = java("load")) {

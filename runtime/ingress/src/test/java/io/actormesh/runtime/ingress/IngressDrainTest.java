@@ -32,6 +32,8 @@ class IngressDrainTest {
           "Upgrade: h2c",
           "HTTP2-Settings: AAMAAABkAAQAAP__");
 
+  private static final int REFUSED_STREAM = 7;
+
   private IngressFixture ingress;
 
   @BeforeEach
@@ -97,6 +99,48 @@ class IngressDrainTest {
       assertThat(during.isOk()).isTrue();
       assertThat(during.stream()).isEqualTo(late);
       assertThat(finalGoAway.lastStream()).isEqualTo(late);
+      closed.get(20, SECONDS);
+    }
+  }
+
+  @Test
+  void connectionOpenedDuringTheDrainIsWarnedBeforeTheFinalGoAway() throws Exception {
+    assertThat(ingress.ingress.drain()).isNotNull();
+    try (RawHttp2 connection = new RawHttp2(ingress.ingress.port())) {
+      int served = connection.get("/orders/1");
+      assertThat(connection.read(RawHttp2.HEADERS).isOk()).isTrue();
+
+      var closed = ingress.ingress.terminate(Duration.ofSeconds(20)).toCompletableFuture();
+
+      assertThat(connection.read(RawHttp2.GO_AWAY).lastStream()).isEqualTo(Integer.MAX_VALUE);
+      assertThat(connection.read(RawHttp2.GO_AWAY).lastStream()).isEqualTo(served);
+      closed.get(20, SECONDS);
+    }
+  }
+
+  @Test
+  void requestThatCrossesTheFinalGoAwayIsRefusedWithoutAffectingOthers() throws Exception {
+    CompletableFuture<Object> reply = new CompletableFuture<>();
+    ingress.gateway.respondWith(message -> reply);
+    try (RawHttp2 connection = new RawHttp2(ingress.ingress.port())) {
+      int inFlight = connection.get("/orders/1");
+      await().atMost(Duration.ofSeconds(20)).until(() -> ingress.ingress.inFlight() == 1);
+      var closed = ingress.ingress.terminate(Duration.ofSeconds(20)).toCompletableFuture();
+      assertThat(connection.read(RawHttp2.GO_AWAY).lastStream()).isEqualTo(Integer.MAX_VALUE);
+      assertThat(connection.read(RawHttp2.GO_AWAY).lastStream()).isEqualTo(inFlight);
+
+      int late = connection.open(RawHttp2.END_HEADERS, RawHttp2.head("POST", "/orders"));
+      connection.frame(RawHttp2.DATA, RawHttp2.END_STREAM, late, new byte[] {'{', '}'});
+      RawHttp2.Frame refusal = connection.read();
+      connection.frame(RawHttp2.RESET, 0, late, new byte[] {0, 0, 0, 8});
+      reply.complete(new Shop.Order(1, List.of()));
+      RawHttp2.Frame response = connection.read(RawHttp2.HEADERS);
+
+      assertThat(refusal.type()).isEqualTo(RawHttp2.RESET);
+      assertThat(refusal.stream()).isEqualTo(late);
+      assertThat(refusal.payload().toByteBuffer().getInt()).isEqualTo(REFUSED_STREAM);
+      assertThat(response.isOk()).isTrue();
+      assertThat(response.stream()).isEqualTo(inFlight);
       closed.get(20, SECONDS);
     }
   }

@@ -1,11 +1,8 @@
 package io.actormesh.runtime.ingress.http;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -20,7 +17,6 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +54,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   private final List<Http2Exchange> undispatched = new ArrayList<>();
 
   private @Nullable ChannelHandlerContext ctx;
+  private @Nullable Http2Shutdown shutdown;
   private @Nullable Http2KeepAlive keepAlive;
   private boolean reading;
   private boolean flushing;
@@ -110,6 +107,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) throws Http2Exception {
     ctx = context.pipeline().context(codec);
+    shutdown = new Http2Shutdown(codec, context());
     codec
         .connection()
         .local()
@@ -170,6 +168,9 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   }
 
   private void startRequest(int id, Http2Headers head, boolean endOfStream) throws Http2Exception {
+    if (shutdown().refuses(id)) {
+      throw Http2Exception.streamError(id, Http2Error.REFUSED_STREAM, "The server is stopping");
+    }
     if (head.method() == null
         || head.scheme() == null
         || head.path() == null
@@ -189,42 +190,8 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Sends a GOAWAY frame with the maximum stream ID, which stops the client from opening new
-   * streams without rejecting streams that are in flight.
-   */
-  void startDrain() {
-    goAway(Integer.MAX_VALUE);
-  }
-
-  /**
-   * Sends the final GOAWAY frame, and closes the connection when all open streams have completed.
-   *
-   * @param linger the time that the client has to close the connection itself. A request that
-   *     reaches a closed socket causes a TCP reset, which can discard the GOAWAY frame before the
-   *     client reads it. The client then cannot tell that the request is safe to retry
-   */
-  void close(Duration linger) {
-    goAway(codec.connection().remote().lastStreamCreated());
-    Channel channel = context().channel();
-    Runnable close =
-        () -> {
-          var unused = channel.close();
-        };
-    var timer = channel.eventLoop().schedule(close, linger.toNanos(), NANOSECONDS);
-    channel.closeFuture().addListener(closed -> timer.cancel(false));
-  }
-
-  private void goAway(int lastStream) {
-    ChannelHandlerContext codecContext = context();
-    var unused =
-        codec.goAway(
-            codecContext,
-            lastStream,
-            Http2Error.NO_ERROR.code(),
-            Unpooled.EMPTY_BUFFER,
-            codecContext.newPromise());
-    codec.flush(codecContext);
+  Http2Shutdown shutdown() {
+    return requireNonNull(shutdown);
   }
 
   private final class FrameListener extends Http2FrameAdapter {
@@ -258,6 +225,11 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
       } else {
         exchange.onTrailers(headers);
       }
+    }
+
+    @Override
+    public void onPingAckRead(ChannelHandlerContext context, long payload) {
+      shutdown().onPingAck(payload);
     }
 
     @Override

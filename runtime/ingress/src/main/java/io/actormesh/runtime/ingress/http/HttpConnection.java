@@ -216,7 +216,7 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
             () -> {
               Http2Requests requests = channel.pipeline().get(Http2Requests.class);
               if (requests != null) {
-                requests.startDrain();
+                requests.shutdown().startDrain();
               }
             });
   }
@@ -247,7 +247,7 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
     if (http1 != null) {
       http1.closeWhenIdle();
     } else if (http2 != null) {
-      http2.close(linger);
+      http2.shutdown().close(linger);
     } else if (pipeline.get(WebSocketConnection.class) == null) {
       var unused = channel.close();
     }
