@@ -21,6 +21,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.RecordedSpans;
 import io.opentelemetry.api.trace.SpanKind;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,4 +1,4 @@
-package io.actormesh.runtime.node;
+package io.actormesh.test;
 
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.TracerProvider;
@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An application-provided {@link OpenTelemetry} that records every span in memory. */
-final class RecordedSpans implements OpenTelemetry, SpanExporter {
+public final class RecordedSpans implements OpenTelemetry, SpanExporter {
 
   private final List<SpanData> spans = new CopyOnWriteArrayList<>();
   private final SdkTracerProvider provider =
       SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(this)).build();
 
   /** Returns the ended spans of a trace. */
-  List<SpanData> inTrace(String traceId) {
+  public List<SpanData> inTrace(String traceId) {
     return spans.stream().filter(span -> span.getTraceId().equals(traceId)).toList();
   }
 
-  List<SpanData> all() {
+  public List<SpanData> all() {
     return List.copyOf(spans);
   }
 
