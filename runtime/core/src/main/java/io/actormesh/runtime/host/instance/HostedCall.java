@@ -3,28 +3,19 @@ package io.actormesh.runtime.host.instance;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.MeshCaller;
-import io.actormesh.runtime.call.OverloadPropagation;
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.reply.ReplyRef;
 import io.actormesh.runtime.host.reply.ReplySender.SendResult;
 import io.actormesh.runtime.host.reply.StreamReplies;
 import io.actormesh.runtime.link.InboundCall;
-import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.runtime.link.StreamFailure;
-import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter;
-import io.actormesh.throttle.queue.QueuedWork;
 import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.List;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This class implements {@link Runnable} so that it can serve as the callback for cancellation
  * by the caller.
  */
-public final class HostedCall<C> extends QueuedWork implements Runnable {
+public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
 
   private static final VarHandle STATE;
 
@@ -49,24 +40,13 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     }
   }
 
-  private final InboundCall inbound;
-  private final OperationBinding<C> binding;
-  private final Instance<C> instance;
-
   /**
    * The encoded message, or the message object for a local call. It is owned by the thread that
    * moves the call out of the {@code QUEUED} state.
    */
   private @Nullable Object body;
 
-  private final int payloadBytes;
   private volatile CallState state = CallState.QUEUED;
-
-  /**
-   * Whether the acceptance of this one-way call has been, or is about to be, acknowledged to the
-   * caller.
-   */
-  private volatile boolean promised;
 
   // The following non-volatile fields are written before the operation that publishes them: table
   // and slot before the call is inserted into the table, and the others before the state becomes
@@ -80,7 +60,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   private volatile @Nullable HostedStream replyStream;
   private volatile boolean replySent;
   private @Nullable MeshSpan span;
-  private @Nullable InboundLimitedCall limitedCall;
 
   /** The actor whose handler returned without completing this call. Only that actor writes it. */
   private @Nullable Object actor;
@@ -91,11 +70,7 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   private record PendingFailure(Refusal refusal, long dueNanos) {}
 
   HostedCall(InboundCall inbound, OperationBinding<C> binding, Instance<C> instance) {
-    this.inbound = inbound;
-    this.binding = binding;
-    this.instance = instance;
-    this.payloadBytes = inbound.payloadBytes();
-    this.promised = binding.oneWay() && !instance.acceptsOnDelivery();
+    super(inbound, binding, instance);
   }
 
   /**
@@ -104,80 +79,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
    */
   void takeMessage() {
     body = inbound.local() ? inbound.localMessage() : inbound.takePayload();
-  }
-
-  /**
-   * Returns the adapter through which the service's call limits inspect this call, or null if no
-   * such limits are configured.
-   */
-  @Nullable InboundLimitedCall limitedCall() {
-    return limitedCall;
-  }
-
-  void limitedCall(InboundLimitedCall view) {
-    limitedCall = view;
-  }
-
-  InboundCall inbound() {
-    return inbound;
-  }
-
-  @Override
-  protected int priorityClass() {
-    return inbound.priority().code();
-  }
-
-  /**
-   * Returns the hash that identifies the caller for fair queueing. It is derived from the first
-   * available of the end user's authenticated identity, the client address and the calling service.
-   * All ingress nodes count as the same calling service, because it is irrelevant which node
-   * received a request.
-   */
-  @Override
-  public int flow() {
-    String identity = inbound.identity();
-    if (identity != null) {
-      return identity.hashCode();
-    }
-    int client = inbound.client();
-    return client == 0 ? MeshCaller.fairQueueKey(inbound.caller()).hashCode() : client;
-  }
-
-  @Override
-  public int weight() {
-    return instance.weights().of(inbound.identity(), inbound.caller());
-  }
-
-  public boolean oneWay() {
-    return binding.oneWay();
-  }
-
-  @Override
-  protected boolean isRetry() {
-    return inbound.attempt() > 1;
-  }
-
-  /**
-   * Returns whether this is an accepted one-way call, whose caller receives no further notification
-   * and cannot retry it.
-   */
-  @Override
-  public boolean promised() {
-    return promised;
-  }
-
-  int payloadBytes() {
-    return payloadBytes;
-  }
-
-  @Override
-  protected long arrivedNanos() {
-    return inbound.arrivedNanos();
-  }
-
-  @Override
-  public long timeLeftNanos(long nowNanos) {
-    return promised ? Long.MAX_VALUE : inbound.deadlineNanos() - nowNanos;
   }
 
   public CallState state() {
@@ -206,21 +107,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   /** Returns the reply stream, or null if the service has not replied with a stream. */
   public @Nullable HostedStream replyStream() {
     return replyStream;
-  }
-
-  /**
-   * Returns whether the caller's deadline has passed. An accepted one-way call never expires,
-   * because no caller is waiting for it.
-   */
-  boolean isExpired(long nowNanos) {
-    return !promised && nowNanos - inbound.deadlineNanos() >= 0;
-  }
-
-  /** Returns whether the reply would miss the deadline even if this call started immediately. */
-  boolean isTooLate(long nowNanos) {
-    long deadline = inbound.deadlineNanos();
-    return !promised
-        && binding.lateCallDetector().isLate(deadline - nowNanos, deadline - arrivedNanos());
   }
 
   void setSlot(InstanceCalls.Table<C> newTable, int newSlot) {
@@ -259,11 +145,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     return span;
   }
 
-  /** Returns whether this node still holds the lease to run the service. */
-  public boolean holdsLease() {
-    return instance.holdsLease();
-  }
-
   /**
    * Claims this call for the instance's thread and marks it as started. Returns false if the call
    * is no longer queued.
@@ -293,21 +174,7 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     if (ended()) {
       opened.onCallFailed();
     }
-    return binding.requestStream(
-        inbound,
-        requireNonNull(body),
-        opened.lifecycle(),
-        instance.streams().runner(),
-        this::toRequestStreamFailure);
-  }
-
-  private MeshFailure toRequestStreamFailure(StreamFailure failure) {
-    return StreamFailures.of(
-        StreamFailures.ofArgument(failure.fault()),
-        instance.service(),
-        binding.name(),
-        failure,
-        List.of());
+    return instance.streams().requestSource(opened, binding, inbound, requireNonNull(body));
   }
 
   /** Rejects this call if it is still queued. Returns true if the call was rejected. */
@@ -416,11 +283,11 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     }
     instance.observer().onFailed(refusal.reason(), inbound.priority(), recordServiceTime());
     binding.downstreamOverload().onFailure(instance.nowNanos());
-    if (!promised) {
+    if (!promised()) {
       var unused = inbound.refuse(refusal, loadReport());
     }
     failRequestStream();
-    endSpan(refusal, false);
+    ServeSpan.end(span, refusal, false);
     return true;
   }
 
@@ -455,7 +322,7 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     if (stream != null) {
       stream.onCallReplied();
     }
-    endSpan(sent.refusal(), sent.error());
+    ServeSpan.end(span, sent.refusal(), sent.error());
     release(Limiter.Outcome.SUCCESS);
   }
 
@@ -486,27 +353,9 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
   public void completeOneWay() {
     if (STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
       instance.observer().onReplied(recordServiceTime(), false);
-      endSpan(null, false);
+      ServeSpan.end(span, null, false);
       release(Limiter.Outcome.SUCCESS);
     }
-  }
-
-  /** Acknowledges to the caller that this node has accepted responsibility for a one-way call. */
-  public void accept() {
-    promised = true;
-    var unused = inbound.accept(loadReport());
-  }
-
-  /**
-   * Returns the load report for the caller: the instance's load, combined with the operation's
-   * downstream overload level if there is one.
-   */
-  private LoadReport loadReport() {
-    LoadReport load = instance.loadReport();
-    OverloadPropagation.Operation downstreamOverload = binding.downstreamOverload();
-    return downstreamOverload.hasNothingToReport()
-        ? load
-        : load.withLevel(downstreamOverload.level(instance.nowNanos()));
   }
 
   /** Registers this call to be notified if the caller cancels it. */
@@ -542,21 +391,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
         inbound.baggage());
   }
 
-  long deadlineNanos() {
-    return inbound.deadlineNanos();
-  }
-
-  public String operation() {
-    return binding.name();
-  }
-
-  /**
-   * Returns the entity key that the caller passed outside the message, or null if there is none.
-   */
-  public @Nullable String entityKey() {
-    return inbound.entityKey();
-  }
-
   /**
    * Records the queue time and the service time on the inbound call, and returns the service time
    * in nanoseconds.
@@ -565,18 +399,6 @@ public final class HostedCall<C> extends QueuedWork implements Runnable {
     long nanos = instance.nowNanos() - startedNanos;
     inbound.recordTimes(startedNanos - arrivedNanos(), nanos);
     return nanos;
-  }
-
-  private void endSpan(@Nullable Refusal refusal, boolean error) {
-    if (span == null) {
-      return;
-    }
-    if (refusal != null) {
-      ServeSpan.markFailed(span, refusal);
-    } else if (error) {
-      span.fail(FailureCode.REJECTED, "the service replied with an error");
-    }
-    span.end();
   }
 
   private void release(Limiter.Outcome outcome) {

@@ -1,12 +1,18 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +43,23 @@ public final class InstanceStreams {
   /** Opens the request stream of a call to the given operation. */
   HostedStream openRequestStream(String operation) {
     return openStream("the stream sent to " + service.name() + "/" + operation, false);
+  }
+
+  /** Returns the source from which the service reads a request stream. */
+  Source<Object, NotUsed> requestSource(
+      HostedStream stream, OperationBinding<?> binding, InboundCall call, Object body) {
+    return binding.requestStream(
+        call,
+        body,
+        stream.lifecycle(),
+        runner(),
+        failure ->
+            StreamFailures.of(
+                StreamFailures.ofArgument(failure.fault()),
+                service.name(),
+                binding.name(),
+                failure,
+                List.of()));
   }
 
   private HostedStream openStream(String name, boolean reply) {

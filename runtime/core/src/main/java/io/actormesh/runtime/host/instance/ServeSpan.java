@@ -9,6 +9,7 @@ import static io.actormesh.runtime.tracing.SpanAttributes.RPC_SYSTEM;
 import static io.actormesh.runtime.tracing.SpanAttributes.SERVICE;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.tracing.MeshSpan;
@@ -52,7 +53,25 @@ final class ServeSpan {
     }
   }
 
-  static void markFailed(MeshSpan span, Refusal refusal) {
+  /**
+   * Ends the span of a call that has run. Does nothing if the span is null.
+   *
+   * @param refusal the call's failure, or null if it has a reply or is one-way
+   * @param error whether the reply is an application error
+   */
+  static void end(@Nullable MeshSpan span, @Nullable Refusal refusal, boolean error) {
+    if (span == null) {
+      return;
+    }
+    if (refusal != null) {
+      markFailed(span, refusal);
+    } else if (error) {
+      span.fail(FailureCode.REJECTED, "the service replied with an error");
+    }
+    span.end();
+  }
+
+  private static void markFailed(MeshSpan span, Refusal refusal) {
     span.set(STARTED, refusal.reason().started().name().toLowerCase(Locale.ROOT));
     span.fail(refusal.reason().code(), refusal.detail());
   }

@@ -1,0 +1,166 @@
+package io.actormesh.runtime.host.instance;
+
+
+import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.host.OperationBinding;
+import io.actormesh.runtime.link.InboundCall;
+import io.actormesh.runtime.link.LoadReport;
+import io.actormesh.throttle.queue.QueuedWork;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties by which an instance's queue and limits order, reject and expire a call: its
+ * caller, priority, size and deadline, and whether it has been accepted. {@link HostedCall} adds
+ * the state transitions. It extends this class so that each call needs only one object.
+ */
+abstract class AdmittedCall<C> extends QueuedWork {
+
+  final InboundCall inbound;
+  final OperationBinding<C> binding;
+  final Instance<C> instance;
+
+  private final int payloadBytes;
+  private @Nullable InboundLimitedCall limitedCall;
+
+  /**
+   * Whether the acceptance of this one-way call has been, or is about to be, acknowledged to the
+   * caller.
+   */
+  private volatile boolean promised;
+
+  AdmittedCall(InboundCall inbound, OperationBinding<C> binding, Instance<C> instance) {
+    this.inbound = inbound;
+    this.binding = binding;
+    this.instance = instance;
+    this.payloadBytes = inbound.payloadBytes();
+    this.promised = binding.oneWay() && !instance.acceptsOnDelivery();
+  }
+
+  /**
+   * Returns the adapter through which the service's call limits inspect this call, or null if no
+   * such limits are configured.
+   */
+  @Nullable InboundLimitedCall limitedCall() {
+    return limitedCall;
+  }
+
+  void limitedCall(InboundLimitedCall view) {
+    limitedCall = view;
+  }
+
+  InboundCall inbound() {
+    return inbound;
+  }
+
+  public String operation() {
+    return binding.name();
+  }
+
+  /**
+   * Returns the entity key that the caller passed outside the message, or null if there is none.
+   */
+  public @Nullable String entityKey() {
+    return inbound.entityKey();
+  }
+
+  public boolean oneWay() {
+    return binding.oneWay();
+  }
+
+  int payloadBytes() {
+    return payloadBytes;
+  }
+
+  @Override
+  protected int priorityClass() {
+    return inbound.priority().code();
+  }
+
+  /**
+   * Returns the hash that identifies the caller for fair queueing. It is derived from the first
+   * available of the end user's authenticated identity, the client address and the calling service.
+   * All ingress nodes count as the same calling service, because it is irrelevant which node
+   * received a request.
+   */
+  @Override
+  public int flow() {
+    String identity = inbound.identity();
+    if (identity != null) {
+      return identity.hashCode();
+    }
+    int client = inbound.client();
+    return client == 0 ? MeshCaller.fairQueueKey(inbound.caller()).hashCode() : client;
+  }
+
+  @Override
+  public int weight() {
+    return instance.weights().of(inbound.identity(), inbound.caller());
+  }
+
+  @Override
+  protected boolean isRetry() {
+    return inbound.attempt() > 1;
+  }
+
+  /**
+   * Returns whether this is an accepted one-way call, whose caller receives no further notification
+   * and cannot retry it.
+   */
+  @Override
+  public boolean promised() {
+    return promised;
+  }
+
+  @Override
+  protected long arrivedNanos() {
+    return inbound.arrivedNanos();
+  }
+
+  long deadlineNanos() {
+    return inbound.deadlineNanos();
+  }
+
+  @Override
+  public long timeLeftNanos(long nowNanos) {
+    return promised ? Long.MAX_VALUE : inbound.deadlineNanos() - nowNanos;
+  }
+
+  /**
+   * Returns whether the caller's deadline has passed. An accepted one-way call never expires,
+   * because no caller is waiting for it.
+   */
+  boolean isExpired(long nowNanos) {
+    return !promised && nowNanos - inbound.deadlineNanos() >= 0;
+  }
+
+  /** Returns whether the reply would miss the deadline even if this call started immediately. */
+  boolean isTooLate(long nowNanos) {
+    long deadline = inbound.deadlineNanos();
+    return !promised
+        && binding.lateCallDetector().isLate(deadline - nowNanos, deadline - arrivedNanos());
+  }
+
+  /** Returns whether this node still holds the lease to run the service. */
+  public boolean holdsLease() {
+    return instance.holdsLease();
+  }
+
+  /** Acknowledges to the caller that this node has accepted responsibility for a one-way call. */
+  public void accept() {
+    promised = true;
+    var unused = inbound.accept(loadReport());
+  }
+
+  /**
+   * Returns the load report for the caller: the instance's load, combined with the operation's
+   * downstream overload level if there is one.
+   */
+  LoadReport loadReport() {
+    LoadReport load = instance.loadReport();
+    OverloadPropagation.Operation downstreamOverload = binding.downstreamOverload();
+    return downstreamOverload.hasNothingToReport()
+        ? load
+        : load.withLevel(downstreamOverload.level(instance.nowNanos()));
+  }
+}
