@@ -612,6 +612,7 @@
         <!-- The slowest module is listed first so that the other modules can build in parallel with it. -->
         <module>tests/multi-jvm</module>
         <module>tests/in-process</module>
+        <module>tests/api</module>
         <module>tests/consumer</module>
         <module>samples</module>
         <module>benchmarks</module>
@@ -679,6 +680,7 @@
               </additionalDependencies>
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
+                <include>io/actormesh/grpc/client/*.java</include>
                 <include>io/actormesh/membership/*.java</include>
                 <include>io/actormesh/router/*.java</include>
                 <include>io/actormesh/router/balance/*.java</include>
