@@ -81,7 +81,7 @@ final class ElementOutput extends GraphStage<SinkShape<Object>> {
 
             @Override
             public void onUpstreamFailure(Throwable cause) {
-              StreamFailure failure = StreamFaultMapping.ofProducer(cause);
+              StreamFailure failure = lifecycle.onProducerFailed(cause);
               signalError(failure);
               failStage(failure);
             }

@@ -55,7 +55,7 @@ public final class ElementPublisher implements Flow.Publisher<ByteBuf> {
   }
 
   private void onStartFailed(Flow.Subscriber<? super ByteBuf> subscriber, Throwable cause) {
-    StreamFailure failure = StreamFaultMapping.ofProducer(cause);
+    StreamFailure failure = lifecycle.onProducerFailed(cause);
     lifecycle.terminate(failure.fault());
     fail(subscriber, failure);
   }

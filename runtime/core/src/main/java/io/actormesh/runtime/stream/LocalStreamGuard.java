@@ -73,7 +73,7 @@ final class LocalStreamGuard extends GraphStage<FlowShape<Object, Object>> {
 
             @Override
             public void onUpstreamFailure(Throwable cause) {
-              lifecycle.terminate(StreamFaultMapping.faultOf(StreamFaultMapping.ofProducer(cause)));
+              lifecycle.terminate(lifecycle.onProducerFailed(cause).fault());
               failStage(failureMapper.apply(cause));
             }
 

@@ -38,11 +38,6 @@ final class StreamFaultMapping {
         truncate("failed to decode a stream element: " + describe(cause)));
   }
 
-  /** Returns the fault to record in metrics for the exception that terminated a stream. */
-  static StreamFault faultOf(Throwable cause) {
-    return cause instanceof StreamFailure failure ? failure.fault() : StreamFault.INTERNAL;
-  }
-
   private static String describe(Throwable cause) {
     return cause instanceof CodecException ? String.valueOf(cause.getMessage()) : cause.toString();
   }

@@ -104,6 +104,14 @@ public final class StreamLifecycle {
     return claimed;
   }
 
+  /** Reports an exception from the source to the observer, and returns the failure to send. */
+  StreamFailure onProducerFailed(Throwable cause) {
+    if (!(cause instanceof StreamFailure)) {
+      observer.onProducerFailed(cause);
+    }
+    return StreamFaultMapping.ofProducer(cause);
+  }
+
   void onElement() {
     observer.onElement();
   }

@@ -15,6 +15,9 @@ public interface StreamObserver {
   /** Called for each element. */
   default void onElement() {}
 
+  /** Called when the application's source fails, before {@link #onTerminated}. */
+  default void onProducerFailed(Throwable cause) {}
+
   /**
    * Called when the stream terminates, even if it was never materialized.
    *

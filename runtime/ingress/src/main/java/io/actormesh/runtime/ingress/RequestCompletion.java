@@ -225,6 +225,10 @@ public final class RequestCompletion {
     if (exchange.record != null) {
       exchange.record.onFailure(problem);
     }
+    // The ingress encodes replies itself, which runs the application's getters.
+    if (cause instanceof MeshFailure || problem.code() == FailureCode.REPLY_NOT_SERIALIZABLE) {
+      problem = ServiceErrors.redact(problem, exchange.head.requestId());
+    }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
     if (retryable && problem.retryAfter() == null) {
       problem = problem.retryAfter(DEFAULT_RETRY_AFTER);

@@ -128,6 +128,17 @@ class IngressProblemsTest {
     int status = code == FailureCode.STATE_UNAVAILABLE ? 520 : code.httpStatus();
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains("\"code\":\"" + code.code() + "\"");
+    boolean mayQuoteException =
+        switch (code) {
+          case SERVICE_FAILED,
+              STATE_UNAVAILABLE,
+              REPLY_NOT_SERIALIZABLE,
+              REPLY_NOT_READABLE,
+              INTERNAL ->
+              true;
+          default -> false;
+        };
+    assertThat(response.body().contains("Simulated failure.")).isEqualTo(!mayQuoteException);
     assertThat(response.headers().firstValue("retry-after").isPresent())
         .isEqualTo(status == 503 || status == 429);
   }

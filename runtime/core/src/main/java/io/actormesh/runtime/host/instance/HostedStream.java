@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.host.HostStreams;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
@@ -10,9 +11,13 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An open stream that an instance sends or receives. */
 public final class HostedStream implements StreamObserver {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HostedStream.class);
 
   private final boolean reply;
   private final InstanceStreams owner;
@@ -112,6 +117,14 @@ public final class HostedStream implements StreamObserver {
   @Override
   public void onElement() {
     owner.onElement();
+  }
+
+  @Override
+  public void onProducerFailed(Throwable cause) {
+    // A MeshFailure is routine: it comes from a stream or a call that the reply depends on.
+    if (reply && !(cause instanceof MeshFailure)) {
+      LOG.warn("The source of {} failed", lifecycle, cause);
+    }
   }
 
   @Override

@@ -102,6 +102,10 @@ public record ProblemDetails(
     return service.isEmpty() ? target(route.contract().name(), route.operation().name()) : this;
   }
 
+  public ProblemDetails withDetail(String newDetail) {
+    return with(builder -> builder.detail = newDetail);
+  }
+
   public ProblemDetails path(String jsonPath) {
     return with(builder -> builder.path = jsonPath);
   }
@@ -136,7 +140,7 @@ public record ProblemDetails(
   /** A mutable builder for {@link ProblemDetails}. */
   private static final class Builder {
     final FailureCode code;
-    final String detail;
+    String detail;
     int status;
     String service = "";
     String operation = "";

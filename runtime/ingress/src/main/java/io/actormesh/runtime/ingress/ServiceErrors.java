@@ -1,0 +1,45 @@
+package io.actormesh.runtime.ingress;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the text of unexpected exceptions out of responses, because it can contain data, SQL and
+ * host names. Callers inside the mesh, the access log and spans still receive the text.
+ */
+final class ServiceErrors {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceErrors.class);
+
+  private ServiceErrors() {}
+
+  /**
+   * Returns the problem of a failed call or reply stream as the client may see it. If the detail
+   * can quote an exception, it is logged with the request ID and replaced.
+   */
+  static ProblemDetails redact(ProblemDetails problem, String requestId) {
+    FailureCode code = problem.code();
+    return switch (code) {
+      case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL -> {
+        LOG.warn(
+            "Request {} to {}/{} failed with {}: {}",
+            requestId,
+            problem.service(),
+            problem.operation(),
+            code.code(),
+            problem.detail());
+        yield problem.withDetail(
+            code.meaning()
+                + " For the cause, search the node's log for request ID "
+                + requestId
+                + ".");
+      }
+      // The serving node logs this failure. A line per request would flood the log in an outage.
+      case STATE_UNAVAILABLE ->
+          problem.withDetail(code.meaning() + " See the serving node's log for the cause.");
+      default -> problem;
+    };
+  }
+}
