@@ -13,6 +13,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.MeshCluster;
+import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import java.io.InputStream;
 import java.net.URI;
@@ -172,6 +173,28 @@ class GrpcCallsTest {
         "mesh-entity-key");
     assertRefused(
         client.call("Echo", "", "mesh-entity-key", "k"), Code.INVALID_ARGUMENT, "no entity key");
+  }
+
+  @Test
+  void takesANonAsciiEntityKeyFromBinaryMetadata() throws Exception {
+    // These keys need two, one and no padding characters in base64.
+    for (String key : List.of("Zoë", "Zoës", "東京")) {
+      assertThat(callWithKey(new Metadata(), key.getBytes(UTF_8)).replies).containsExactly(key);
+    }
+  }
+
+  @Test
+  void rejectsABinaryEntityKeyThatIsEmptyNotUtf8OrRepeated() throws Exception {
+    assertRefused(callWithKey(new Metadata(), new byte[] {-1}), Code.INVALID_ARGUMENT, "UTF-8");
+    assertRefused(callWithKey(new Metadata(), new byte[0]), Code.INVALID_ARGUMENT, "key");
+    Metadata textKey = new Metadata();
+    textKey.put(Metadata.Key.of("mesh-entity-key", Metadata.ASCII_STRING_MARSHALLER), "k");
+    assertRefused(callWithKey(textKey, new byte[] {'k'}), Code.INVALID_ARGUMENT, "exactly one");
+  }
+
+  private static Call callWithKey(Metadata metadata, byte[] key) throws Exception {
+    metadata.put(Metadata.Key.of("mesh-entity-key-bin", Metadata.BINARY_BYTE_MARSHALLER), key);
+    return client.start("names.v1.Names/Name", DEFAULT, metadata).send(new byte[0]).finish();
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class Lab {
 
   public sealed interface Command {}
 
-  /** Echoes the text, except for "reject", "hang", "slow", "block" and "big". */
+  /** Echoes the text, except for "reject", "throw", "hang", "slow", "block" and "big". */
   public record Echo(String text, ActorRef<StatusReply<String>> replyTo) implements Command {}
 
   public record Secret(ActorRef<String> replyTo) implements Command {}
@@ -89,6 +89,7 @@ public final class Lab {
     Runnable reply = () -> echo.replyTo().tell(StatusReply.success(echo.text()));
     switch (echo.text()) {
       case "reject" -> echo.replyTo().tell(StatusReply.error("Nö: 100 %"));
+      case "throw" -> throw new IllegalStateException("failure for a test");
       case "big" -> echo.replyTo().tell(StatusReply.success("x".repeat(300_000)));
       case "hang" -> events.add("hang");
       case "block" -> {

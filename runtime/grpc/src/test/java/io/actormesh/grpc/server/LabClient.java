@@ -2,6 +2,7 @@ package io.actormesh.grpc.server;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -76,6 +77,10 @@ final class LabClient implements AutoCloseable {
     for (int i = 0; i < metadata.length; i += 2) {
       headers.put(key(metadata[i]), metadata[i + 1]);
     }
+    return start(method, options, headers);
+  }
+
+  Call start(String method, CallOptions options, Metadata headers) {
     return new Call(method, options, headers);
   }
 
@@ -109,11 +114,15 @@ final class LabClient implements AutoCloseable {
     }
 
     Call send(String text) throws IOException {
+      return send(encode(text).toByteArray());
+    }
+
+    ByteString encode(String text) throws IOException {
       DynamicMessage.Builder message =
           DynamicMessage.newBuilder(
               file.getServices().get(0).findMethodByName(method).getInputType());
       TextFormat.merge(text, message);
-      return send(message.build().toByteArray());
+      return message.build().toByteString();
     }
 
     Call send(byte[] message) {
