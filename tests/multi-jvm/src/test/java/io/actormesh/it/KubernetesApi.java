@@ -3,7 +3,7 @@ package io.actormesh.it;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
@@ -87,8 +87,16 @@ final class KubernetesApi implements AutoCloseable {
         api + "pod-namespace-path=" + folder.resolve("namespace"));
   }
 
-  void add(Pod pod) {
-    client.pods().inNamespace("shop").resource(pod).create();
+  void add(HasMetadata resource) {
+    client.resource(resource).inNamespace("shop").create();
+  }
+
+  void update(HasMetadata resource) {
+    client.resource(resource).inNamespace("shop").update();
+  }
+
+  void delete(HasMetadata resource) {
+    client.resource(resource).inNamespace("shop").delete();
   }
 
   /** Returns the URIs of the requests that were rejected because they lacked the token. */
