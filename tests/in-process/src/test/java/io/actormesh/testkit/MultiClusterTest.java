@@ -289,7 +289,7 @@ class MultiClusterTest {
                 assertThat(locateFailure(clusters.east.client(TwoClusters.SPARE)))
                     .hasMessageContainingAll(
                         "MESH-NO-ROUTE", "west/127.0.0.1", "no usable endpoint"));
-    // This request stands for a call that was sent before the health check reported the change.
+    // This request simulates a call that was sent before the health check reported the change.
     assertThat(
             clusters
                 .requestWest("east", ClusterProtocol.CALL_PATH, encodedCall(TwoClusters.SPARE))

@@ -20,7 +20,7 @@ final class ClassInstantiator {
       MethodType.methodType(void.class, Object.class, Object.class);
 
   /**
-   * The means to assign a field after construction.
+   * The method handles that assign a field after construction.
    *
    * @param setter calls the setter, so that it can validate the value; the same as {@code direct}
    *     if there is no setter

@@ -50,7 +50,7 @@ final class CompositeReader {
     List<Component> components = new ArrayList<>();
     for (int i = 0; i < properties.size(); i++) {
       Property property = properties.get(i);
-      // StreamReader reports a second Source.
+      // Skip every Source. If there is more than one, StreamReader reports the error.
       boolean isStream =
           supplied.argument() != SuppliedComponents.NONE && StreamTypes.isSource(property.type());
       if (!supplied.contains(i) && !isStream) {

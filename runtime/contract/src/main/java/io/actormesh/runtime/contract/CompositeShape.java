@@ -86,8 +86,8 @@ public final class CompositeShape implements Shape {
   }
 
   /**
-   * Returns the classes that values of this shape can have. An enum constant with a body has a
-   * class of its own.
+   * Returns the classes that values of this shape can have. An enum constant with a body is an
+   * instance of an anonymous subclass.
    */
   public Set<Class<?>> valueClasses() {
     return rawType.isEnum()

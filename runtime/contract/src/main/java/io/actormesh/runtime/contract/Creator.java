@@ -58,8 +58,9 @@ record Creator(
   }
 
   /**
-   * Returns whether the executable stands for a declaration in the source code. Kotlin marks the
-   * constructor of a value class as synthetic, and also a constructor that takes a value class.
+   * Returns whether the constructor or method is declared in the source code. The synthetic flag
+   * alone is not sufficient, because Kotlin also sets it on constructors that belong to a value
+   * class or have a value class parameter.
    */
   private static boolean isDeclared(Executable executable) {
     return !executable.isSynthetic()

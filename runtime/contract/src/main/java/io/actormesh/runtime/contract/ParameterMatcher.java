@@ -38,7 +38,8 @@ final class ParameterMatcher {
   }
 
   /**
-   * Returns the field index for each parameter, or empty if a parameter has no field of its own.
+   * Returns the field index for each parameter, or empty unless every parameter matches a different
+   * field.
    */
   Optional<List<Integer>> match() {
     List<Integer> named = IntStream.range(0, parameters.size()).mapToObj(this::byName).toList();

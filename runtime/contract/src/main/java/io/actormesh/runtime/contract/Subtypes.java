@@ -11,9 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the concrete subtypes of an interface or class. A sealed type lists its own. For an open
- * type, they are the classes that the contract lists, and those that are nested in the same
- * top-level class as the type, the protocol or a listed class. The class path is never scanned.
+ * Finds the concrete subtypes of an interface or class. For a sealed type, they are its permitted
+ * subclasses. For an open type, they are the classes that the contract lists, and the classes that
+ * are nested in the same top-level class as the type, the protocol or a listed class. The class
+ * path is never scanned.
  */
 final class Subtypes {
 
@@ -96,8 +97,8 @@ final class Subtypes {
   }
 
   /**
-   * Returns the known subtypes of an open type in alphabetical order, except those below a hidden
-   * type.
+   * Returns the known subtypes of an open type in alphabetical order, except the subtypes of a
+   * hidden type.
    */
   private List<Class<?>> openSubtypes(Class<?> type, Predicate<Class<?>> isHidden) {
     Set<Class<?>> known = new HashSet<>(candidates);

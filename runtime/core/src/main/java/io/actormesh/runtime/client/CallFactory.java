@@ -56,7 +56,7 @@ final class CallFactory<C> {
     return messageFactory.apply((ActorRef<R>) environment.encoding().placeholder());
   }
 
-  /** Returns whether the reference is one of the placeholders that stand in for a reply ref. */
+  /** Returns whether the reference is a placeholder for the reply reference of a call. */
   @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
   boolean isPlaceholder(ActorRef<?> replyTo) {
     return replyTo == environment.encoding().placeholder() || replyTo == PlaceholderRef.INSTANCE;

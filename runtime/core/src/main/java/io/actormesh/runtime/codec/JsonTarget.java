@@ -7,8 +7,8 @@ enum JsonTarget {
   /** An example request, with the fields that a client can set. */
   REQUEST,
   /**
-   * A value for operators, with private fields but without ignored and write-only fields. It uses
-   * the Java names, because policies refer to fields by those names.
+   * Diagnostic output for the people who operate the mesh, with private fields but without ignored
+   * and write-only fields. It uses the Java names, because policies refer to fields by those names.
    */
   DIAGNOSTIC
 }

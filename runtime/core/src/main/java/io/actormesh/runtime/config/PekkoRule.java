@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 record PekkoRule(
     String key, Treatment treatment, String equivalent, String advice, Predicate<Config> applies) {
 
-  /** What happens to the application's value. */
+  /** The way in which the mesh treats a value that the application has set for the key. */
   enum Treatment {
     /** It is used as the value of the equivalent key; see {@link PekkoAliases}. */
     ALIAS,

@@ -24,8 +24,8 @@ public final class LocalLink implements Link {
 
   @Override
   public void send(OutboundCall call) {
-    // A call has a payload if its endpoint is remote, as when a closed link stands in for a node
-    // that has left.
+    // A call to a remote endpoint has an encoded payload. Such a call arrives here when a closed
+    // LocalLink replaces the link to a node that has left.
     ByteBuf payload = call.takePayload();
     if (payload != null) {
       payload.release();

@@ -12,8 +12,8 @@ import org.jetbrains.annotations.ApiStatus;
  * serializers have stored remain readable.
  *
  * <p>Those serializers read a class only if it is bound to a {@link JacksonSerializer} or matches
- * {@code allowed-class-prefix}. A prefix would also admit unrelated classes whose names start
- * alike. This class therefore extends that internal Pekko class without using any of its code,
+ * {@code allowed-class-prefix}. A prefix would also admit unrelated classes with the same name
+ * prefix. This class therefore extends that internal Pekko class without using any of its code,
  * which admits exactly the stored types. {@code JournalMigrationTest} fails if Pekko changes the
  * check.
  *

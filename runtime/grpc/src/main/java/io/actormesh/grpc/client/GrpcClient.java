@@ -208,7 +208,7 @@ public final class GrpcClient {
     UpstreamRequest http =
         new UpstreamRequest(
             "POST", method.path(), headers, message, stream, method.isIdempotent(), limit);
-    // A response stream may outlive the deadline, so the service must not be told to end it.
+    // A response stream may outlive the deadline, so its request has no grpc-timeout header.
     return new ExternalRequest(method.operation(), http, false, !streamsResponse, null, null);
   }
 

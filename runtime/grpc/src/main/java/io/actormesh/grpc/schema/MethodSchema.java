@@ -41,7 +41,10 @@ public interface MethodSchema<C> {
    */
   void checkKey(C message, String key);
 
-  /** Decodes an element of a client stream. Fails if the message is a second head. */
+  /**
+   * Decodes an element of a client stream. Fails if the message sets {@code head}, which only the
+   * first message may do.
+   */
   Object decodeElement(byte[] bytes, int offset, int length);
 
   /**

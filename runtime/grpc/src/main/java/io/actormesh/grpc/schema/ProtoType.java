@@ -22,14 +22,18 @@ abstract class ProtoType {
   abstract int wireType();
 
   /**
-   * Reads one occurrence and returns the new state.
+   * Reads one occurrence of a field and returns the state, which is the partial result of decoding
+   * all occurrences so far.
    *
    * @param state the result for the previous occurrence, or null
    * @param depth the number of enclosing messages
    */
   abstract Object merge(CodedInputStream in, @Nullable Object state, int depth) throws IOException;
 
-  /** Converts a state to a Java value. A null state stands for the default value of the type. */
+  /**
+   * Converts the result of {@link #merge} to a Java value. Returns the default value of the type if
+   * the state is null, which means that the field was absent.
+   */
   abstract Object build(@Nullable Object state);
 
   /** Writes a value without a tag. */

@@ -87,7 +87,7 @@ final class ProtoWriter {
 
   private void reserve(int count) {
     if (count > bytes.length - position) {
-      // The slack avoids a second copy for the few bytes that follow a large value.
+      // The extra capacity avoids a second resize when a few more bytes follow a large value.
       int needed = Math.addExact(position + INITIAL_CAPACITY, count);
       bytes = Arrays.copyOf(bytes, Math.max(needed, bytes.length * 2));
     }

@@ -78,7 +78,10 @@ final class RecordMapper {
             : (type, states) -> ExternalValues.create(shape, creator, type.value(states, 0)));
   }
 
-  /** Adds the argument of a delegating creator. It shares a field with a value of its own type. */
+  /**
+   * Adds the field for the parameter of a delegating {@code JsonCreator}. If the {@code JsonValue}
+   * member has the same type, both use the field {@code value}.
+   */
   private void addCreator(Conversion creator, Optional<Conversion> value) {
     if (value.isPresent() && value.get().shape().equals(creator.shape())) {
       add("value", true, creator.shape(), value.get().function());

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The open health and reflection streams. They need no credentials, so they have a limit of their
- * own and cannot use up {@code stream.max-open}. They also never delay a drain. Thread-safe.
+ * The open health and reflection streams. They need no credentials, so they have a separate limit
+ * and do not count against {@code stream.max-open}. They also never delay a drain. Thread-safe.
  */
 final class BuiltInStreams {
 

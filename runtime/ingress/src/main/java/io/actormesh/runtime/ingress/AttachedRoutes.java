@@ -27,7 +27,10 @@ final class AttachedRoutes {
     this.matchers = extensions.stream().map(e -> e.start(context)).toArray(RouteMatcher[]::new);
   }
 
-  /** Returns the first matching route that is no fallback, or else the first fallback, or null. */
+  /**
+   * Returns the first matching route, or null if none matches. A fallback route is returned only if
+   * no other route matches.
+   */
   @Nullable AttachedRoute match(RequestExchange exchange, String path) {
     AttachedRoute fallback = null;
     for (RouteMatcher matcher : matchers) {

@@ -81,7 +81,7 @@ final class SystemConfig {
   }
 
   private void configureCluster() {
-    // Joiner contacts the seed nodes. Pekko would otherwise start a second join process.
+    // The mesh's Joiner contacts the seed nodes. If Pekko had them too, it would also try to join.
     values.put("pekko.cluster.seed-nodes", List.of());
     // The node has a role for each singleton or keyed service that can run on it.
     List<String> roles = new ArrayList<>(plan.application().getStringList(ROLES));

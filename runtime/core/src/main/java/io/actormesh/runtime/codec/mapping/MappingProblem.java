@@ -13,11 +13,11 @@ public record MappingProblem(Kind kind, String where, String problem, String fix
     CONFLICT,
     /** A reply could contain data that the annotation is meant to hide. */
     DISCLOSURE,
-    /** Requests and replies differ from those of Jackson. */
+    /** The mesh reads requests and writes replies differently than Jackson would. */
     DIFFERENCE,
-    /** Replies differ from those of Jackson. */
+    /** The mesh writes replies differently than Jackson would. */
     REPLY_DIFFERENCE,
-    /** Requests differ from those of Jackson. */
+    /** The mesh reads requests differently than Jackson would. */
     REQUEST_DIFFERENCE
   }
 

@@ -57,8 +57,9 @@ final class PropertyMapper {
   }
 
   /**
-   * Returns the field of a component. If the getter returns another type than the component has, or
-   * masks an ignored record component, a second field with the same name is used for replies.
+   * Returns the JSON fields of a component, normally one. If the getter's return type differs from
+   * the component's type, or if the getter masks an ignored record component, a second field with
+   * the same name is used for replies.
    */
   List<JsonField> component(int index, List<MappingProblem> problems) {
     Component component = shape.components().get(index);

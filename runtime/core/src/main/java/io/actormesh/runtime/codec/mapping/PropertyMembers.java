@@ -35,7 +35,8 @@ final class PropertyMembers {
   /**
    * Finds the members of a property.
    *
-   * @param declared the annotations that the contract found, which include those of the parameter
+   * @param declared the property's annotations from the contract, including the annotations of its
+   *     constructor parameter
    */
   PropertyMembers(ClassMembers owner, String name, List<Annotation> declared) {
     this.name = name;

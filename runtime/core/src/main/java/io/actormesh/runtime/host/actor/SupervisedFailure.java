@@ -18,8 +18,8 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
 
   /**
    * The time for which an earlier call may still be answered after an unstashed message has failed.
-   * The host cannot know whether the call was that message, or is about to be answered by a future
-   * or by another actor.
+   * The host cannot know whether the failed message belongs to that call, or whether the call is
+   * about to be answered by a future or by another actor.
    */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 

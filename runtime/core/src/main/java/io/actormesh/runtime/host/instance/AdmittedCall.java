@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.host.OperationBinding;

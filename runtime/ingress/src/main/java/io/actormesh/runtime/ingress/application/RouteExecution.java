@@ -106,7 +106,10 @@ final class RouteExecution {
     }
   }
 
-  /** Reports the rejections that stand for an error of the ingress. Pekko handles all others. */
+  /**
+   * Fails the request if it was rejected for a reason that the ingress reports itself, such as an
+   * oversized body or an unsupported method. Pekko handles all other rejections.
+   */
   void onRejected(List<Rejection> rejections) {
     Throwable failure =
         rejections.isEmpty() ? methodNotAllowed : RouteFailures.ingressFailure(rejections);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RouteTimeout {
 
-  /** The timeout that stands for no timeout. It is within the range of Pekko's scheduler. */
+  /** The substitute for an infinite timeout, which Pekko's scheduler does not accept. */
   static final Duration INFINITE = Duration.ofDays(30);
 
   private final RouteEnvironment environment;

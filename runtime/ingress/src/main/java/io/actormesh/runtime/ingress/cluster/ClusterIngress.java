@@ -75,8 +75,9 @@ public final class ClusterIngress implements IngressExtension {
   }
 
   /**
-   * Returns a handler that answers health checks and passes all other requests on. Health checks
-   * take no permit and are not logged or traced, because each remote node sends four per second.
+   * Returns a handler that answers health checks and delegates all other requests. Health checks
+   * take no concurrency permit and are not logged or traced, because each remote node sends four
+   * per second.
    */
   public Function<HttpRequest, CompletionStage<HttpResponse>> withHealthChecks(
       Function<HttpRequest, CompletionStage<HttpResponse>> handler) {

@@ -28,7 +28,7 @@ public record FrameLimits(
    */
   public static FrameLimits of(
       IngressSecurity.Limits limits, int maxStreams, IngressWiring wiring) {
-    // A client may cancel all of its streams at once.
+    // Raise the budget with the stream limit, so that a client can reset all its streams at once.
     int furtherResets = FrameScanner.RESET_COST * Math.max(0, maxStreams - DEFAULT_MAX_STREAMS);
     return new FrameLimits(
         limits.controlFrames() + furtherResets,

@@ -55,7 +55,10 @@ final class ObjectSchemas {
     return new Use(!replies || inRequests.contains(shape.rawType()), replies);
   }
 
-  /** Returns the single values that represent the type. An empty element stands for an object. */
+  /**
+   * Returns the JSON forms of the type in replies and requests, where it is used. Each is the shape
+   * of a single value, or empty if the type is a JSON object.
+   */
   private List<Optional<Shape>> forms(CompositeShape shape) {
     ValueMapping single = ValueMapping.of(shape);
     Use use = use(shape);
