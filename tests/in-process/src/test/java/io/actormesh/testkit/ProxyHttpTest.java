@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Stream;
+import java.net.URI;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,6 +40,7 @@ class ProxyHttpTest {
         flaky.endpoints = [{ address = "127.0.0.1:%1$d" }, { address = "localhost:%1$d" }]
         slow { endpoints = [{ address = "127.0.0.1:%1$d" }], deadline = 300 ms }
         limited.endpoints = [{ address = "127.0.0.1:%1$d" }]
+        counted.endpoints = [{ address = "127.0.0.1:%1$d" }]
         down.endpoints = [{ address = "127.0.0.1:%2$d" }]
       }
       actormesh.services.limited.throttle { rate = 1, burst = 1 }
@@ -48,6 +51,7 @@ class ProxyHttpTest {
           { prefix = "/flaky", service = flaky }
           { prefix = "/slow", service = slow }
           { prefix = "/limited", service = limited }
+          { prefix = "/counted", service = counted }
           { prefix = "/down", service = down }
         ]
         auth { required = off, api-keys.keys.ci.environment = CI_KEY }
@@ -138,6 +142,7 @@ class ProxyHttpTest {
       "X-Original-URL: /forged",
       "Connection: X-Hop, X-Forwarded-For",
       "X-Hop: forged",
+      "Content_Length: forged",
       "Proxy-Authorization: forged",
       "X-Request-Id: r1",
       "X-Kept: yes",
@@ -181,6 +186,9 @@ class ProxyHttpTest {
         "/billing/ADMIN/x",
         "/billing/admin%5Cx",
         "/billing/admin",
+        "/billing/admin%3Ba/x",
+        "/billing/%2561dmin/x",
+        "http://shop.test/billing/admin%3Ba/x",
         "/billing/a/../admin/x"
       })
   void denyRuleCoversOtherSpellingsOfAPath(String path) throws Exception {
@@ -195,10 +203,61 @@ class ProxyHttpTest {
         "/slow/..;/b",
         "/slow/%252e%252e/b",
         "/slow/..%5Cb",
+        "/slow/..%3F",
+        "/slow/..%09/b",
         "/slow/a%00"
       })
   void rejectsPathsThatCouldLeaveThePrefix(String path) throws Exception {
     assertThat(send("GET " + path)).startsWith("HTTP/1.1 400").contains("dot segment");
+  }
+
+  @Test
+  void rejectsPathsThatAServerCouldReadAsAHostName() throws Exception {
+    for (String path : List.of("/billing//a/admin/x", "/billing/\\a/admin/x")) {
+      assertThat(send("GET " + path)).startsWith("HTTP/1.1 400").contains("two slashes");
+    }
+    assertThat(send("GET /billing/a//b")).contains("\n/a//b\n");
+    assertThat(send("GET /billing/admin#a")).doesNotStartWith("HTTP/1.1 200");
+  }
+
+  @Test
+  void countsRequestsStreamsAndCalls() throws Exception {
+    send("GET /counted/a");
+    send("GET /counted/teapot");
+    sendLateBody("POST /counted/count", "late");
+
+    String route = "route=\"/counted/*\"";
+    String service = "service=\"counted\"";
+    await()
+        .untilAsserted(
+            () -> {
+              URI uri = URI.create("http://127.0.0.1:" + mesh.node(0).adminPort() + "/metrics");
+              String page =
+                  HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
+              assertThat(metric(page, "mesh_ingress_requests_total", route, "\"200\"")).isEqualTo(2);
+              assertThat(metric(page, "mesh_ingress_requests_total", route, "\"599\"")).isOne();
+              assertThat(metric(page, "mesh_ingress_request_duration_seconds_count", route)).isEqualTo(3);
+              assertThat(metric(page, "mesh_ingress_requests_in_flight", route)).isZero();
+              assertThat(metric(page, "mesh_ingress_streams_total", route)).isPositive();
+              assertThat(metric(page, "mesh_ingress_streams_open", route)).isZero();
+              assertThat(metric(page, "mesh_calls_total", service, "\"GET\"", "\"OK\"")).isOne();
+              assertThat(metric(page, "mesh_calls_total", service, "\"POST\"", "\"OK\"")).isOne();
+              assertThat(metric(page, "mesh_calls_total", service, "MESH-SERVICE-FAILED")).isOne();
+              assertThat(metric(page, "mesh_calls_in_flight", service)).isZero();
+            });
+  }
+
+  /** Returns the sum of the series that contain all the given labels. There must be one. */
+  private static double metric(String page, String name, String... labels) {
+    List<String> series =
+        page.lines()
+            .filter(line -> line.startsWith(name + '{'))
+            .filter(line -> Stream.of(labels).allMatch(line::contains))
+            .toList();
+    assertThat(series).as("%s with %s", name, List.of(labels)).isNotEmpty();
+    return series.stream()
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
   }
 
   @Test

@@ -13,7 +13,15 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 public final class AccessRules {
 
   private record Rule(
-      String path, boolean allow, List<CallerPattern> callers, List<RoutePattern> routes) {
+      String path,
+      boolean allow,
+      List<CallerPattern> callers,
+      List<RoutePattern> routes,
+      List<RoutePattern> caseFoldedRoutes) {
+
+    Rule(String path, boolean allow, List<CallerPattern> callers, List<RoutePattern> routes) {
+      this(path, allow, callers, routes, routes.stream().map(RoutePattern::foldCase).toList());
+    }
 
     boolean appliesTo(GuardedRoute route) {
       return routes.stream().anyMatch(pattern -> pattern.matches(route));
@@ -22,16 +30,30 @@ public final class AccessRules {
     boolean appliesTo(GuardedRequest request) {
       String method = request.method();
       if (allow) {
-        // Normalization never grants access, and a server may split a segment at an encoded slash.
-        return matches(method, request.path())
-            && (request.separatedPath().equals(request.path())
-                || matches(method, request.separatedPath()));
+        // Normalization never grants access.
+        return matches(method, request.path());
       }
       String normalized = request.normalizedPath();
       return matches(method, request.path())
           || matches(method, normalized)
-          || (!normalized.equals("/") && matches(method, normalized + '/'))
-          || request.aliases().stream().anyMatch(alias -> matches(method, alias));
+          || (!normalized.equals("/") && matches(method, normalized + '/'));
+    }
+
+    boolean appliesTo(GuardedRequest request, ProxiedPath proxied) {
+      String method = request.method();
+      if (proxied.ambiguous()) {
+        return !allow && routes.stream().anyMatch(pattern -> pattern.matchesSomePath(method));
+      }
+      if (allow) {
+        return appliesTo(request)
+            && proxied.interpretations().stream().allMatch(variant -> matches(method, variant));
+      }
+      return appliesTo(request)
+          || proxied.aliases().stream().anyMatch(alias -> matchesIgnoringCase(method, alias));
+    }
+
+    private boolean matchesIgnoringCase(String method, String foldedPath) {
+      return caseFoldedRoutes.stream().anyMatch(pattern -> pattern.matches(method, foldedPath));
     }
 
     private boolean matches(String method, String requestPath) {
@@ -139,19 +161,23 @@ public final class AccessRules {
             routes.stream().map(this::of).toList());
   }
 
-  /** Returns the access rules for a request that is proxied to an external service. */
-  public RouteAccess ofProxied(HttpRequest request, String service, String operation) {
-    return rules.isEmpty()
-        ? new RouteAccess(List.of(), allowByDefault, authenticationRequired)
-        : ofProxied(GuardedRequest.ofProxied(request), service, operation);
-  }
-
-  /** The operation of an HTTP request is its method, and a rule for GET also covers HEAD. */
-  private RouteAccess ofProxied(GuardedRequest request, String service, String operation) {
-    String implied = request.method().equals("HEAD") ? "GET" : operation;
+  /**
+   * Returns the access rules for a request that is proxied to an external service.
+   *
+   * @param target the path and query in the encoding that the service receives
+   */
+  public RouteAccess ofProxied(
+      HttpRequest request, String target, String service, String operation) {
+    if (rules.isEmpty()) {
+      return new RouteAccess(List.of(), allowByDefault, authenticationRequired);
+    }
+    GuardedRequest guarded = GuardedRequest.of(request);
+    ProxiedPath path = ProxiedPath.of(target);
+    // The operation of an HTTP request is its method, and a rule for GET also covers HEAD.
+    String implied = guarded.method().equals("HEAD") ? "GET" : operation;
     return matching(
         rule ->
-            rule.appliesTo(request)
+            rule.appliesTo(guarded, path)
                 || rule.routes().stream()
                     .anyMatch(
                         pattern ->

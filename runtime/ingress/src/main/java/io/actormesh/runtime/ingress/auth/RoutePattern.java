@@ -34,13 +34,22 @@ record RoutePattern(String text, Pattern method, Pattern target, PathGlob path, 
    * pattern for GET also matches HEAD, because GET routes serve HEAD requests.
    */
   boolean matches(String requestMethod, String requestPath) {
+    return matchesSomePath(requestMethod) && (!byPath || path.matches(requestPath));
+  }
+
+  /** Returns whether this pattern matches a request with the given method and a suitable path. */
+  boolean matchesSomePath(String requestMethod) {
     if (!byPath) {
       return matchesEveryOperation();
     }
-    boolean methodMatches =
-        method.matcher(requestMethod).matches()
-            || (requestMethod.equals("HEAD") && method.matcher("GET").matches());
-    return methodMatches && path.matches(requestPath);
+    return method.matcher(requestMethod).matches()
+        || (requestMethod.equals("HEAD") && method.matcher("GET").matches());
+  }
+
+  /** Returns the pattern for paths that {@link ProxiedPath#foldCase} has converted. */
+  RoutePattern foldCase() {
+    return new RoutePattern(
+        text, method, target, new PathGlob(ProxiedPath.foldCase(path.pattern())), byPath);
   }
 
   /** Returns whether this pattern has the form {@code service/operation} and matches the names. */

@@ -13,9 +13,9 @@ final class ProxyPaths {
 
   private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
 
-  /** A dot segment, also with a backslash as separator or followed by path parameters. */
+  /** A dot segment, also with a backslash as separator or followed by path parameters or a query. */
   private static final Pattern DOT_SEGMENT =
-      Pattern.compile("[/\\\\]\\.{1,2} *(?:[/\\\\;\\x00]|\\z)");
+      Pattern.compile("[/\\\\]\\s*+\\.{1,2}\\s*+(?:[/\\\\;?#\\x00]|\\z)");
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -45,6 +45,12 @@ final class ProxyPaths {
     for (int i = strip.indexOf('/'); i >= 0; i = strip.indexOf('/', i + 1)) {
       int next = target.indexOf('/', start + 1);
       start = next < 0 || next > pathEnd ? pathEnd : next;
+    }
+    // Parsers such as the URL class of Node.js read //a/b as the host a and the path /b.
+    if (target.startsWith("//", start) || target.startsWith("/\\", start)) {
+      throw ProxyProblems.invalid(
+          "The path that the service would receive starts with two slashes, which some servers"
+              + " read as a host name. Send the normalized path.");
     }
     return escape(start == pathEnd ? '/' + target.substring(start) : target.substring(start), "");
   }

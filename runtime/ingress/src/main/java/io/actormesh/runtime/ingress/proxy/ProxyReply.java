@@ -154,7 +154,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     if (!ended && relay != null) {
       recordGrpcStatus(trailers);
       end(StreamEnd.COMPLETED);
-      relay.end(route.responses.fields(trailers));
+      relay.end(route.responses.trailers(trailers));
     }
   }
 

@@ -121,10 +121,13 @@ final class ProxyRequestHeaders {
     }
     return switch (name) {
       case "host", "expect", "x-request-id", "traceparent", "tracestate", "grpc-timeout" -> false;
+      case "content-length", "content-type" -> false;
       case "forwarded", "x-forwarded-for", "x-real-ip" -> false;
       // Some frameworks let these headers replace the path, or the proxy of outgoing requests.
       case "x-original-url", "x-rewrite-url", "proxy" -> false;
-      default -> fromTrustedProxy || !name.startsWith("x-forwarded-");
+      // A trusted proxy overwrites only the standard spelling, and passes the others through.
+      default ->
+          !name.startsWith("x-forwarded-") || (fromTrustedProxy && name.equals(lowercaseName));
     };
   }
 

@@ -45,7 +45,7 @@ final class ProxyResponses {
     if (response.trailers().isEmpty()) {
       return head.withEntity(ContentTypes.NO_CONTENT_TYPE, body);
     }
-    List<HttpHeader> trailers = fields(response.trailers());
+    List<HttpHeader> trailers = trailers(response.trailers());
     // HTTP/1.1 can send trailers only after a chunked body.
     HttpResponse withBody =
         request.exchange.head.http2()
@@ -62,8 +62,14 @@ final class ProxyResponses {
         .addAttribute(ResponseTrailers.KEY, body::trailers);
   }
 
-  /** Returns the headers or trailers to forward. */
-  List<HttpHeader> fields(HttpHeaders received) {
+  /** Returns the trailers to forward. Netty refuses to write a trailer named {@code Trailer}. */
+  List<HttpHeader> trailers(HttpHeaders received) {
+    List<HttpHeader> trailers = fields(received);
+    trailers.removeIf(field -> field.is("trailer"));
+    return trailers;
+  }
+
+  private List<HttpHeader> fields(HttpHeaders received) {
     List<HttpHeader> fields = new ArrayList<>(received.size());
     Set<String> listed = Set.of();
     for (Map.Entry<String, String> field : received) {

@@ -51,10 +51,10 @@ final class ProxyRoute {
       return null;
     }
     if (!settings.grpc()) {
-      return new Match(exchange.request.method().value());
+      return new Match(exchange, exchange.request.method().value());
     }
     String method = path.substring(settings.prefix().length());
-    return GRPC_METHOD.matcher(method).matches() ? new Match(method.substring(1)) : null;
+    return GRPC_METHOD.matcher(method).matches() ? new Match(exchange, method.substring(1)) : null;
   }
 
   /** Returns whether the request's method or the service's policy makes it idempotent. */
@@ -89,7 +89,12 @@ final class ProxyRoute {
 
     private final String operation;
 
-    Match(String operation) {
+    /** The path and query. The access rules check the same text that is forwarded. */
+    private final String target;
+
+    Match(RequestExchange exchange, String operation) {
+      String sent = exchange.client().target();
+      this.target = sent.startsWith("/") ? sent : exchange.request.getUri().toRelative().toString();
       this.operation = operation;
     }
 
@@ -130,16 +135,12 @@ final class ProxyRoute {
 
     @Override
     public RouteAccess access(AccessRules rules, HttpRequest request) {
-      return rules.ofProxied(request, settings.service(), operation);
+      return rules.ofProxied(request, target, settings.service(), operation);
     }
 
     @Override
     public CompletionStage<HttpResponse> handle(AttachedRequest request) {
       checkSupported(request);
-      String target = request.client().target();
-      if (!target.startsWith("/")) {
-        target = request.http().getUri().toRelative().toString();
-      }
       String forwarded =
           ProxyPaths.forward(target, settings.stripPrefix() ? settings.prefix() : "");
       return new ProxyCall(ProxyRoute.this, request, operation, forwarded).start();

@@ -53,13 +53,48 @@ class PathAccessRulesTest {
     "/users/{id}, /users/7%2fsecrets, false",
     "/users/{id}, /users/7%5Csecrets, false",
     "/users/*, /users/7%2Fsecrets, true",
-    "/users/*, /users%2F7, false"
+    "/users/*, /users%2F7, false",
+    "/users/{id}, /users/7;v=1, true",
+    "/users/{id}, /users/;v=1, false",
+    "/users/{id}/photo, /users/a%23b/photo, true",
+    "/*.png, /admin/users;.png, false",
+    "/*.png, /admin/users%3B.png, false",
+    "/{tenant}/public/*, /;a/public/b, false"
   })
-  void allowRuleOfAProxyRouteMustAlsoMatchWithEncodedSeparators(
+  void allowRuleOfAProxyRouteMustMatchEveryInterpretation(
       String pattern, String path, boolean allowed) {
-    RouteAccess access =
-        rules("deny", "allow", pattern).ofProxied(HttpRequest.create(path), "billing", "GET");
-    assertThat(access.allows(AuthenticatedCaller.ANONYMOUS)).isEqualTo(allowed);
+    assertThat(allowsProxied(rules("deny", "allow", pattern), path)).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/admin/*, /admin%3Ba/b, true",
+    "/admin/*, /admin%3B%2Fb, true",
+    "/{id}/secret, /%3B7/secret;a, true",
+    "/a/{id}/secret, /a/7%2F8/secret;a, true",
+    "/a/{id}/secret, /a%2F7%5C8/secret, true",
+    "/admin/*, /%2561dmin/a, true",
+    "/admin/*, /admin%253Ba/b, true",
+    "/admin/*, /admin%20/a, true",
+    "/admin/*, /admin./a, true",
+    "/admin, /admin%3Fa, true",
+    "/admin, /admin%23a, true",
+    "/Admin/*, /aDMIN/a, true",
+    "/admin/*, /adm%C4%B1n/a, true",
+    "/admin/*, /admins;a/b.c%20d%25, false",
+    "/admin/*, /a?b=/admin/;c, false"
+  })
+  void denyRuleOfAProxyRouteMatchesAnyInterpretation(String pattern, String path, boolean denied) {
+    assertThat(allowsProxied(rules("allow", "deny", pattern), path)).isEqualTo(!denied);
+  }
+
+  @Test
+  void pathWithTooManyInterpretationsMatchesOnlyDenyRules() {
+    String path = "/a;b%2Fc/d%3Be%5Cf/g%2Fh%5Ci/%2541%253Bj/k./l%3Fm";
+
+    assertThat(allowsProxied(rules("allow", "deny", "/admin/*"), path)).isFalse();
+    assertThat(allowsProxied(rules("allow", "deny", "POST /admin/*"), path)).isTrue();
+    assertThat(allowsProxied(rules("deny", "allow", "/*"), path)).isFalse();
   }
 
   @Test
@@ -78,6 +113,12 @@ class PathAccessRulesTest {
                 "access { default = %s, rules = [{ %s = [anyone], routes = [\"%s\"] }] }"
                     .formatted(byDefault, action, pattern))
             .security());
+  }
+
+  private static boolean allowsProxied(AccessRules rules, String target) {
+    return rules
+        .ofProxied(HttpRequest.create(target), target, "billing", "GET")
+        .allows(AuthenticatedCaller.ANONYMOUS);
   }
 
   private static boolean allows(AccessRules rules, String method, String path) {
