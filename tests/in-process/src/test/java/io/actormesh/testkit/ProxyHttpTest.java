@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.client.mirror.MirroredCalls;
+import org.slf4j.LoggerFactory;
+import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.Logger;
 import java.util.stream.Stream;
 import java.net.URI;
 import io.actormesh.test.UnusedPorts;
@@ -41,9 +46,11 @@ class ProxyHttpTest {
         slow { endpoints = [{ address = "127.0.0.1:%1$d" }], deadline = 300 ms }
         limited.endpoints = [{ address = "127.0.0.1:%1$d" }]
         counted.endpoints = [{ address = "127.0.0.1:%1$d" }]
+        mirrored.endpoints = [{ address = "127.0.0.1:%1$d", version = v1 }]
         down.endpoints = [{ address = "127.0.0.1:%2$d" }]
       }
       actormesh.services.limited.throttle { rate = 1, burst = 1 }
+      actormesh.services.mirrored.mirror = [{ to = "version:v1" }]
       actormesh.ingress {
         proxy = [
           { prefix = "/billing", service = billing, strip-prefix = on }
@@ -52,6 +59,7 @@ class ProxyHttpTest {
           { prefix = "/slow", service = slow }
           { prefix = "/limited", service = limited }
           { prefix = "/counted", service = counted }
+          { prefix = "/mirrored", service = mirrored }
           { prefix = "/down", service = down }
         ]
         auth { required = off, api-keys.keys.ci.environment = CI_KEY }
@@ -258,6 +266,28 @@ class ProxyHttpTest {
     return series.stream()
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
+  }
+
+  @Test
+  void warnsOncePerReasonThatRequestsAreNotMirrored() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(MirroredCalls.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try {
+      for (int i = 0; i < 2; i++) {
+        send("POST /mirrored/a");
+        sendLateBody("PUT /mirrored/" + i + "/count", "late");
+      }
+    } finally {
+      logger.detachAppender(log);
+    }
+
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .satisfiesExactly(
+            post -> assertThat(post).contains("POST request to mirrored", "not idempotent"),
+            put -> assertThat(put).contains("PUT request to mirrored", "streamed"));
   }
 
   @Test

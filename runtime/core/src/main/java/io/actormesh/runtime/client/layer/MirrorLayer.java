@@ -29,11 +29,16 @@ final class MirrorLayer implements CallLayer {
   @Override
   public void leave(Call<?> call) {
     List<MirrorRule> rules = call.service.traffic().mirrors();
-    if (!rules.isEmpty() && mirroredCalls.canMirror(call)) {
+    if (rules.isEmpty()) {
+      return;
+    }
+    if (mirroredCalls.canMirror(call)) {
       MirrorRule rule = findRule(rules, call);
       if (rule != null && random.nextDouble() < rule.share()) {
         mirroredCalls.mirror(call, rule);
       }
+    } else if (call.external != null && findRule(rules, call) != null) {
+      mirroredCalls.reportSkipped(call);
     }
   }
 

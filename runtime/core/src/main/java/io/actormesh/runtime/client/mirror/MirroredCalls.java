@@ -2,6 +2,10 @@ package io.actormesh.runtime.client.mirror;
 
 import static java.util.Objects.requireNonNull;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.Set;
 import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
@@ -29,10 +33,14 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class MirroredCalls {
 
+  private static final Logger LOG = LoggerFactory.getLogger(MirroredCalls.class);
+
   private final ClientEnvironment environment;
   private final CallPath path;
   private final CallJson json = new CallJson();
   private final ConcurrentMap<String, MirrorStats> stats = new ConcurrentHashMap<>();
+  private final Set<String> reportedNonIdempotent = ConcurrentHashMap.newKeySet();
+  private final Set<String> reportedStreamed = ConcurrentHashMap.newKeySet();
 
   public MirroredCalls(ClientEnvironment environment) {
     this.environment = environment;
@@ -49,9 +57,8 @@ public final class MirroredCalls {
    * must not use streams and must not itself be a mirrored call.
    */
   public boolean canMirror(Call<?> call) {
-    Outcome outcome = call.outcome();
-    Object reply = outcome == null ? null : outcome.reply();
-    if (reply == null || !call.policy.idempotent() || call.baggage.get(MirrorRule.HEADER) != null) {
+    Object reply = originalReply(call);
+    if (reply == null || !call.policy.idempotent()) {
       return false;
     }
     if (call.external != null) {
@@ -59,6 +66,34 @@ public final class MirroredCalls {
     }
     Operation<?> operation = call.target.operation();
     return !operation.streamsReply() && !operation.streamsArgument();
+  }
+
+  /** Returns the reply, or null if the call has failed or is itself a mirrored call. */
+  private static @Nullable Object originalReply(Call<?> call) {
+    Outcome outcome = call.outcome();
+    return outcome == null || call.baggage.get(MirrorRule.HEADER) != null ? null : outcome.reply();
+  }
+
+  /**
+   * Logs why a request to an external service that matches a mirror rule is not mirrored, once per
+   * service and reason. Such a service has no contract against which the rule could be validated.
+   */
+  public void reportSkipped(Call<?> call) {
+    String service = call.target.key().service();
+    boolean idempotent = call.policy.idempotent();
+    if (originalReply(call) == null
+        || !(idempotent ? reportedStreamed : reportedNonIdempotent).add(service)) {
+      return;
+    }
+    LOG.warn(
+        "A {} request to {} matches a mirror rule but was not mirrored, because {}. Further"
+            + " requests that are skipped for this reason are not logged.",
+        call.operation(),
+        service,
+        idempotent
+            ? "its request or response body was streamed. Only complete bodies can be mirrored"
+            : "it is not idempotent. Declare the operation idempotent if that is safe, or limit"
+                + " the rule with a when condition");
   }
 
   /** Mirrors the call, unless the maximum number of mirrored calls is already in flight. */
