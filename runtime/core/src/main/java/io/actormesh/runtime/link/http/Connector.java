@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link.http;
 
+import io.netty.buffer.PooledByteBufAllocator;
 import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -91,6 +92,8 @@ final class Connector {
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(250, share))
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.SO_KEEPALIVE, true)
+            // A second ByteBuf implementation would slow down the code shared with the ingress.
+            .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             // A failed write must not discard an early response that has not been read yet.
             .option(ChannelOption.AUTO_CLOSE, false)
             .handler(new ChannelInboundHandlerAdapter())
@@ -160,11 +163,8 @@ final class Connector {
     if (http2) {
       Http2ClientConnection.install(pool, socket, this);
     } else {
-      Http1Connection connection = Http1Connection.install(pool, socket);
-      if (proxy != null && !proxy.tunnel()) {
-        socket.pipeline().addLast(new AbsoluteFormHandler(proxy.target()));
-      }
-      succeed(connection);
+      String origin = proxy == null || proxy.tunnel() ? "" : "http://" + proxy.target();
+      succeed(Http1Connection.install(pool, socket, origin));
     }
   }
 

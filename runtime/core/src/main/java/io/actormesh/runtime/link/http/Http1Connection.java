@@ -34,6 +34,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private final ConnectionPool pool;
   private final Channel channel;
   private final Http1Decoder decoder = new Http1Decoder();
+  private final Http1Encoder encoder;
+  private final Runnable flush;
   private @Nullable ClientExchange exchange;
 
   /** The write of the end of the current request, or null while its body is being streamed. */
@@ -48,15 +50,22 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private boolean reused;
   private boolean retired;
 
-  private Http1Connection(ConnectionPool pool, Channel channel) {
+  private Http1Connection(ConnectionPool pool, Channel channel, String origin) {
     this.pool = pool;
     this.channel = channel;
+    this.encoder = new Http1Encoder(channel.alloc(), origin, pool.upstream().authority());
+    this.flush = channel::flush;
     this.idleSinceNanos = pool.upstream().nowNanos();
   }
 
-  static Http1Connection install(ConnectionPool pool, Channel channel) {
-    Http1Connection connection = new Http1Connection(pool, channel);
-    channel.pipeline().addLast(connection.decoder, new HttpRequestEncoder(), connection);
+  /**
+   * Adds the HTTP/1.1 handlers to a connected channel.
+   *
+   * @param origin the prefix of each target if the peer is a forward proxy, or an empty string
+   */
+  static Http1Connection install(ConnectionPool pool, Channel channel, String origin) {
+    Http1Connection connection = new Http1Connection(pool, channel, origin);
+    channel.pipeline().addLast(connection.decoder, connection);
     return connection;
   }
 
@@ -89,35 +98,25 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
     next.attach(this);
     UpstreamRequest request = next.request();
     decoder.onRequest(request.method());
-    HttpMethod method = HttpMethod.valueOf(request.method());
-    HttpHeaders headers = RequestHeads.http1(request, pool.upstream().authority());
     if (request.stream() == null) {
-      requestWritten =
-          channel.writeAndFlush(
-              new DefaultFullHttpRequest(
-                  HttpVersion.HTTP_1_1,
-                  method,
-                  request.target(),
-                  Unpooled.wrappedBuffer(request.body().toArrayUnsafe()),
-                  headers,
-                  EmptyHttpHeaders.INSTANCE));
+      requestWritten = channel.write(encoder.start(request));
+      // The flush follows the other reads of this event loop iteration. Sending their requests
+      // back to back keeps the CPU caches warm and wakes the server less often.
+      next.enqueue(flush);
     } else {
-      var unused =
-          channel.writeAndFlush(
-              new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, request.target(), headers));
+      var unused = channel.writeAndFlush(encoder.start(request));
       next.startBody();
     }
   }
 
   @Override
   public ChannelFuture writeChunk(ByteString chunk) {
-    return channel.writeAndFlush(
-        new DefaultHttpContent(Unpooled.wrappedBuffer(chunk.toArrayUnsafe())));
+    return channel.writeAndFlush(encoder.chunk(chunk));
   }
 
   @Override
   public void finishRequest(HttpHeaders requestTrailers) {
-    requestWritten = channel.writeAndFlush(RequestHeads.http1Trailers(requestTrailers));
+    requestWritten = channel.writeAndFlush(encoder.finish(requestTrailers));
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the head of a request, and converts it to HTTP/1.1 or HTTP/2 headers. */
+/** Validates the head of a request, and converts it to HTTP/2 headers. */
 final class RequestHeads {
 
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
@@ -70,23 +70,6 @@ final class RequestHeads {
     };
   }
 
-  static HttpHeaders http1(UpstreamRequest request, String defaultAuthority) {
-    HttpHeaders headers = newUnvalidatedHeaders();
-    headers.add(HttpHeaderNames.HOST, authority(request, defaultAuthority));
-    copy(request.headers(), headers::add);
-    if (acceptsTrailers(request)) {
-      headers.add(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
-      headers.add(HttpHeaderNames.CONNECTION, HttpHeaderNames.TE);
-    }
-    long length = contentLength(request);
-    if (length >= 0) {
-      headers.add(HttpHeaderNames.CONTENT_LENGTH, Long.toString(length));
-    } else if (request.stream() != null) {
-      headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
-    }
-    return headers;
-  }
-
   static Http2Headers http2(UpstreamRequest request, String scheme, String defaultAuthority) {
     Http2Headers headers =
         new DefaultHttp2Headers(false)
@@ -111,21 +94,6 @@ final class RequestHeads {
     return headers;
   }
 
-  static LastHttpContent http1Trailers(HttpHeaders trailers) {
-    if (trailers.isEmpty()) {
-      return LastHttpContent.EMPTY_LAST_CONTENT;
-    }
-    LastHttpContent last = new DefaultLastHttpContent();
-    copy(
-        trailers,
-        (name, value) -> {
-          if (!HttpHeaderNames.TRAILER.contentEqualsIgnoreCase(name)) {
-            last.trailingHeaders().add(name, value);
-          }
-        });
-    return last;
-  }
-
   private static void copy(HttpHeaders source, BiConsumer<CharSequence, CharSequence> target) {
     for (var fields = source.iteratorCharSequence(); fields.hasNext(); ) {
       Map.Entry<CharSequence, CharSequence> field = fields.next();
@@ -135,7 +103,7 @@ final class RequestHeads {
     }
   }
 
-  private static boolean isSetByTransport(CharSequence name) {
+  static boolean isSetByTransport(CharSequence name) {
     return HttpHeaderNames.HOST.contentEqualsIgnoreCase(name)
         || HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(name)
         || HttpHeaderNames.TRANSFER_ENCODING.contentEqualsIgnoreCase(name)
@@ -146,11 +114,11 @@ final class RequestHeads {
         || PROXY_CONNECTION.contentEqualsIgnoreCase(name);
   }
 
-  private static boolean acceptsTrailers(UpstreamRequest request) {
+  static boolean acceptsTrailers(UpstreamRequest request) {
     return request.headers().containsValue(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS, true);
   }
 
-  private static String authority(UpstreamRequest request, String defaultAuthority) {
+  static String authority(UpstreamRequest request, String defaultAuthority) {
     return request.headers().get(HttpHeaderNames.HOST, defaultAuthority);
   }
 
@@ -160,13 +128,5 @@ final class RequestHeads {
 
   private static boolean isToken(CharSequence text) {
     return !text.isEmpty() && HttpHeaderValidationUtil.validateToken(text) < 0;
-  }
-
-  /**
-   * Uses a deprecated constructor, because its replacement is missing from older Netty versions.
-   */
-  @SuppressWarnings("deprecation")
-  private static HttpHeaders newUnvalidatedHeaders() {
-    return new DefaultHttpHeaders(false);
   }
 }

@@ -44,12 +44,11 @@ final class RequestTarget {
     int query = target.indexOf('?');
     Uri.Path path = path(target, query < 0 ? target.length() : query);
     if (path != null && (query < 0 || isPlainQuery(target, query + 1))) {
-      return Uri$.MODULE$.apply(
+      return newUri(
           secure ? "https" : "http",
           new Uri.Authority(host.host(), host.port(), ""),
           path,
-          query < 0 ? Option.empty() : Option.apply(target.substring(query + 1)),
-          Option.empty());
+          query < 0 ? Option.empty() : Option.apply(target.substring(query + 1)));
     }
     return HttpRequest$.MODULE$.effectiveUri(
         Uri$.MODULE$.parseHttpRequestTarget(
@@ -57,6 +56,15 @@ final class RequestTarget {
         hostHeader,
         secure,
         host);
+  }
+
+  /**
+   * Creates a URI from validated parts. Pekko's public factories run its parser on the query again,
+   * so this method uses the package-private factory to which they delegate.
+   */
+  private static Uri newUri(
+      String scheme, Uri.Authority authority, Uri.Path path, Option<String> query) {
+    return Uri$.MODULE$.createUnsafe(scheme, authority, path, query, Option.empty());
   }
 
   /**

@@ -11,8 +11,13 @@ final class Loops {
   static void run(EventExecutor loop, Runnable task) {
     if (loop.inEventLoop()) {
       task.run();
-      return;
+    } else {
+      runLater(loop, task);
     }
+  }
+
+  /** Runs the task after the event loop has processed its pending I/O events. */
+  static void runLater(EventExecutor loop, Runnable task) {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException stopped) {

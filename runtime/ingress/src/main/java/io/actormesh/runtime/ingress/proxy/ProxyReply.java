@@ -104,7 +104,9 @@ final class ProxyReply implements ResponseRelay.Listener {
       }
       HttpResponse recorded = request.respond(converted);
       end(StreamEnd.COMPLETED);
-      response.complete(recorded);
+      // Writing the responses of one event loop iteration back to back keeps the CPU caches warm
+      // and wakes the clients less often.
+      Loops.runLater(loop, () -> response.complete(recorded));
     }
   }
 
