@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.client.mirror.MirroredCalls;
-import org.slf4j.LoggerFactory;
-import ch.qos.logback.core.read.ListAppender;
-import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.Logger;
-import java.util.stream.Stream;
-import java.net.URI;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.actormesh.runtime.client.mirror.MirroredCalls;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -28,12 +26,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests the ingress's routes to external HTTP services. */
 class ProxyHttpTest {
@@ -242,9 +242,11 @@ class ProxyHttpTest {
               URI uri = URI.create("http://127.0.0.1:" + mesh.node(0).adminPort() + "/metrics");
               String page =
                   HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
-              assertThat(metric(page, "mesh_ingress_requests_total", route, "\"200\"")).isEqualTo(2);
+              assertThat(metric(page, "mesh_ingress_requests_total", route, "\"200\""))
+                  .isEqualTo(2);
               assertThat(metric(page, "mesh_ingress_requests_total", route, "\"599\"")).isOne();
-              assertThat(metric(page, "mesh_ingress_request_duration_seconds_count", route)).isEqualTo(3);
+              assertThat(metric(page, "mesh_ingress_request_duration_seconds_count", route))
+                  .isEqualTo(3);
               assertThat(metric(page, "mesh_ingress_requests_in_flight", route)).isZero();
               assertThat(metric(page, "mesh_ingress_streams_total", route)).isPositive();
               assertThat(metric(page, "mesh_ingress_streams_open", route)).isZero();

@@ -2,10 +2,6 @@ package io.actormesh.runtime.client.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.Set;
 import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
@@ -21,9 +17,13 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.policy.OperationPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The sender of mirrored calls, which also compares their replies with the original replies. A

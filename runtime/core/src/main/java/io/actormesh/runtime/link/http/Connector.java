@@ -1,8 +1,8 @@
 package io.actormesh.runtime.link.http;
 
-import io.netty.buffer.PooledByteBufAllocator;
 import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

@@ -8,7 +8,6 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -23,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one HTTP/1.1 response. */
 final class Http1Response implements ResponseOutput {
+
+  /** The maximum size of a body that is copied into the buffer of the headers. */
+  private static final int MAX_COPIED_BYTES = 4096;
 
   private final Http1Requests requests;
   private final HttpConnection connection;
@@ -76,16 +78,18 @@ final class Http1Response implements ResponseOutput {
 
   @Override
   public ChannelFuture writeFull(HttpResponse response, byte[] body) {
-    HttpHeaders headers = headers(response, OptionalLong.of(body.length));
-    boolean bodiless = isHead() || body.length == 0;
-    ChannelFuture written =
-        ctx.writeAndFlush(
-            new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                ResponseHead.status(response),
-                bodiless ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body),
-                headers,
-                EmptyHttpHeaders.INSTANCE));
+    last = requests.isLastResponse();
+    String date = connection.context().dates().now();
+    byte[] head = Http1ResponseEncoder.head(response, body.length, date, connectionHeader());
+    int length = !isHead() && Http1ResponseEncoder.allowsContent(response) ? body.length : 0;
+    ByteBuf bytes =
+        length > MAX_COPIED_BYTES
+            ? Unpooled.wrappedBuffer(head, body)
+            : ctx.alloc()
+                .ioBuffer(head.length + length)
+                .writeBytes(head)
+                .writeBytes(body, 0, length);
+    ChannelFuture written = ctx.writeAndFlush(bytes);
     completeAfter(written);
     return written;
   }
@@ -105,12 +109,18 @@ final class Http1Response implements ResponseOutput {
     boolean closeDelimited = length.isEmpty() && isHttp10();
     last = requests.isLastResponse() || closeDelimited;
     HttpHeaders headers = ResponseHead.http1(response, connection.context().dates(), length);
-    if (last) {
-      headers.set("Connection", "close");
-    } else if (isHttp10()) {
-      headers.set("Connection", "keep-alive");
+    String value = connectionHeader();
+    if (value != null) {
+      headers.set("Connection", value);
     }
     return headers;
+  }
+
+  private @Nullable String connectionHeader() {
+    if (last) {
+      return "close";
+    }
+    return isHttp10() ? "keep-alive" : null;
   }
 
   @Override

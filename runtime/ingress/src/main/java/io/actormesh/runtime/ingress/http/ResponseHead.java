@@ -83,17 +83,17 @@ final class ResponseHead {
     return new DefaultHttpHeaders(false);
   }
 
-  private static boolean hasBody(HttpResponse response) {
+  static boolean hasBody(HttpResponse response) {
     int status = response.status().intValue();
     return status >= OK && status != NO_CONTENT && status != NOT_MODIFIED;
   }
 
-  private static boolean hasContentType(HttpResponse response, OptionalLong length) {
+  static boolean hasContentType(HttpResponse response, OptionalLong length) {
     boolean empty = length.isPresent() && length.getAsLong() == 0;
     return !empty && response.entity().getContentType() != ContentTypes.NO_CONTENT_TYPE;
   }
 
-  private static String contentType(HttpResponse response) {
+  static String contentType(HttpResponse response) {
     ContentType type = response.entity().getContentType();
     return type == ContentTypes.APPLICATION_JSON ? "application/json" : type.toString();
   }
@@ -102,7 +102,7 @@ final class ResponseHead {
    * Rejects a header value that contains a line break, to prevent header injection. This also
    * applies to HTTP/2, because a proxy may convert the response to HTTP/1.1.
    */
-  private static String requireSingleLine(String value) {
+  static String requireSingleLine(String value) {
     if (value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0) {
       throw new IllegalArgumentException("A response header value must not contain CR or LF");
     }

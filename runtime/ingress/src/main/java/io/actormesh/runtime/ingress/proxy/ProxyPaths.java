@@ -13,7 +13,9 @@ final class ProxyPaths {
 
   private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
 
-  /** A dot segment, also with a backslash as separator or followed by path parameters or a query. */
+  /**
+   * A dot segment, also with a backslash as separator or followed by path parameters or a query.
+   */
   private static final Pattern DOT_SEGMENT =
       Pattern.compile("[/\\\\]\\s*+\\.{1,2}\\s*+(?:[/\\\\;?#\\x00]|\\z)");
 

@@ -57,22 +57,41 @@ final class ProxyRequestHeaders {
    * @throws InvalidRequestException if a header has an illegal character
    */
   HttpHeaders headers(AttachedRequest request, @Nullable String identity) {
-    try {
-      HttpHeaders headers = clientHeaders(request.http());
-      addForwarding(headers, request);
-      headers.add(REQUEST_ID, request.exchange.head.requestId());
-      if (identity != null) {
-        headers.add(
-            IDENTITY, ProxyPaths.escape(new String(identity.getBytes(UTF_8), ISO_8859_1), "%"));
-      }
-      String contentType = request.client().contentType();
-      if (contentType != null) {
-        headers.add(HttpHeaderNames.CONTENT_TYPE, contentType);
-      }
-      return headers;
-    } catch (IllegalArgumentException illegal) {
+    HttpHeaders headers = clientHeaders(request.http());
+    addForwarding(headers, request);
+    headers.add(REQUEST_ID, request.exchange.head.requestId());
+    if (identity != null) {
+      headers.add(
+          IDENTITY, ProxyPaths.escape(new String(identity.getBytes(UTF_8), ISO_8859_1), "%"));
+    }
+    String contentType = request.client().contentType();
+    if (contentType != null) {
+      addValidated(headers, HttpHeaderNames.CONTENT_TYPE, contentType);
+    }
+    return headers;
+  }
+
+  private static void addValidated(HttpHeaders headers, CharSequence name, String value) {
+    if (!isLegal(name, value)) {
       throw ProxyProblems.invalid("A request header contains an illegal character.");
     }
+    headers.add(name, value);
+  }
+
+  private static boolean isLegal(CharSequence name, String value) {
+    return !name.isEmpty()
+        && HttpHeaderValidationUtil.validateToken(name) < 0
+        && HttpHeaderValidationUtil.validateValidHeaderValue(value) < 0;
+  }
+
+  /**
+   * Creates headers that do not validate the values that the ingress generates. The transport
+   * validates all headers before it sends them. The constructor is deprecated, but its replacement
+   * is missing from older Netty versions.
+   */
+  @SuppressWarnings("deprecation")
+  private static HttpHeaders newUnvalidatedHeaders() {
+    return new DefaultHttpHeaders(false);
   }
 
   /** Returns the trailers to send. Those that are illegal or reserved are dropped. */
@@ -80,8 +99,7 @@ final class ProxyRequestHeaders {
     HttpHeaders trailers = new DefaultHttpHeaders();
     for (Map.Entry<String, String> field : received) {
       if (isForwarded(field.getKey().toLowerCase(Locale.ROOT), false)
-          && HttpHeaderValidationUtil.validateToken(field.getKey()) < 0
-          && HttpHeaderValidationUtil.validateValidHeaderValue(field.getValue()) < 0) {
+          && isLegal(field.getKey(), field.getValue())) {
         trailers.add(field.getKey(), field.getValue());
       }
     }
@@ -90,7 +108,7 @@ final class ProxyRequestHeaders {
 
   private HttpHeaders clientHeaders(HttpRequest request) {
     boolean trusted = proxies.isFromTrustedProxy(request);
-    HttpHeaders headers = new DefaultHttpHeaders();
+    HttpHeaders headers = newUnvalidatedHeaders();
     Set<String> listed = Set.of();
     boolean acceptsTrailers = route.grpc();
     for (HttpHeader header : request.getHeaders()) {
@@ -100,7 +118,7 @@ final class ProxyRequestHeaders {
       } else if (name.equals("te")) {
         acceptsTrailers |= header.value().contains("trailers");
       } else if (isForwarded(name, trusted)) {
-        headers.add(header.name(), header.value());
+        addValidated(headers, header.name(), header.value());
       }
     }
     listed.forEach(headers::remove);
@@ -134,14 +152,14 @@ final class ProxyRequestHeaders {
   private void addForwarding(HttpHeaders headers, AttachedRequest request) {
     String host = host(request.http().getUri());
     if (route.preserveHost()) {
-      headers.add(HttpHeaderNames.HOST, host);
+      addValidated(headers, HttpHeaderNames.HOST, host);
     }
     InetAddress client = request.clientAddress().orElse(null);
     if (client != null) {
       headers.add(FORWARDED_FOR, NetUtil.toAddressString(client));
     }
     if (!headers.contains(FORWARDED_HOST)) {
-      headers.add(FORWARDED_HOST, host);
+      addValidated(headers, FORWARDED_HOST, host);
     }
     if (!headers.contains(FORWARDED_PROTO)) {
       headers.add(FORWARDED_PROTO, scheme);

@@ -4,6 +4,7 @@ import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,6 @@ import org.reactivestreams.Subscription;
 
 /** Converts the responses of an external service to the ingress's model. Immutable. */
 final class ProxyResponses {
-
-  private static final String CONTENT_LENGTH = "content-length";
 
   private final boolean ingressHandlesCors;
 
@@ -72,8 +71,15 @@ final class ProxyResponses {
   private List<HttpHeader> fields(HttpHeaders received) {
     List<HttpHeader> fields = new ArrayList<>(received.size());
     Set<String> listed = Set.of();
-    for (Map.Entry<String, String> field : received) {
-      RawHeader header = RawHeader.create(field.getKey(), field.getValue());
+    for (var all = received.iteratorCharSequence(); all.hasNext(); ) {
+      Map.Entry<CharSequence, CharSequence> field = all.next();
+      CharSequence name = field.getKey();
+      // The ingress sets these headers itself. Most responses have them, so they are not converted.
+      if (HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(name)
+          || HttpHeaderNames.DATE.contentEqualsIgnoreCase(name)) {
+        continue;
+      }
+      RawHeader header = RawHeader.create(name.toString(), field.getValue().toString());
       if (header.is("connection")) {
         listed = HopByHop.addListed(listed, header.value());
       } else if (isForwarded(header.lowercaseName())) {
@@ -89,7 +95,7 @@ final class ProxyResponses {
   private boolean isForwarded(String name) {
     return switch (name) {
       // The ingress sets these headers itself.
-      case CONTENT_LENGTH, "date", "x-request-id", "traceparent", "tracestate" -> false;
+      case "x-request-id", "traceparent", "tracestate" -> false;
       default ->
           !HopByHop.contains(name) && !(ingressHandlesCors && name.startsWith("access-control-"));
     };
@@ -115,7 +121,7 @@ final class ProxyResponses {
   }
 
   private static OptionalLong length(UpstreamResponse response) {
-    String declared = response.headers().get(CONTENT_LENGTH);
+    String declared = response.headers().get(HttpHeaderNames.CONTENT_LENGTH);
     try {
       long length = declared == null ? -1 : Long.parseLong(declared);
       return length < 0 ? OptionalLong.empty() : OptionalLong.of(length);
