@@ -35,6 +35,12 @@
       <artifactId>actormesh-grpc</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- An optional dependency of the core module that API signatures refer to. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
