@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.util.ReferenceCountUtil;
 
 /**
@@ -24,6 +25,9 @@ final class FrameGuard extends ChannelDuplexHandler {
   private final FrameBudget budget;
   private final FrameScanner scan;
   private boolean rejected;
+
+  /** The number of bytes of the current outbound frame that the codec has yet to write. */
+  private int unwrittenBytes;
 
   private final BufferClaim partialInput;
 
@@ -63,20 +67,37 @@ final class FrameGuard extends ChannelDuplexHandler {
    */
   @Override
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+    boolean startsFrame = advance((ByteBuf) message);
     if (rejected) {
       ReferenceCountUtil.release(message);
       promise.tryFailure(new ClosedByGuardException());
-    } else if (isReset((ByteBuf) message) && !budget.tryConsume(1)) {
+    } else if (startsFrame && isReset((ByteBuf) message) && !budget.tryConsume(1)) {
       ReferenceCountUtil.release(message);
       promise.tryFailure(new ClosedByGuardException());
       rejectConnection(ctx, FrameFault.FLOOD);
     } else {
-      if (isEnhanceYourCalm((ByteBuf) message)) {
+      if (startsFrame && isEnhanceYourCalm((ByteBuf) message)) {
         rejected = true;
         limits.observer().onConnectionAborted(FrameFault.FLOOD.reason());
       }
       var unused = ctx.write(message, promise);
     }
+  }
+
+  /**
+   * Advances past an outbound buffer, and returns whether it starts with a frame header. The codec
+   * writes a payload as a separate buffer, whose content can resemble a frame. A buffer that is
+   * longer than its first frame contains only complete frames.
+   */
+  private boolean advance(ByteBuf bytes) {
+    boolean startsFrame =
+        unwrittenBytes == 0 && bytes.readableBytes() >= Http2CodecUtil.FRAME_HEADER_LENGTH;
+    if (startsFrame) {
+      unwrittenBytes =
+          Http2CodecUtil.FRAME_HEADER_LENGTH + bytes.getUnsignedMedium(bytes.readerIndex());
+    }
+    unwrittenBytes = Math.max(0, unwrittenBytes - bytes.readableBytes());
+    return startsFrame;
   }
 
   /**
