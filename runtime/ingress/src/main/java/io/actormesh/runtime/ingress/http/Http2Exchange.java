@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -36,6 +37,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   private static final int STREAM_OVERHEAD = 2048;
 
   private static final int FIELD_OVERHEAD = 64;
+  private static final byte[] NO_BYTES = {};
 
   /** The minimum age of a gRPC call whose cancellation does not count as a rapid reset. */
   private static final long MIN_CANCEL_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -81,7 +83,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     this.stream = stream;
     this.head = head;
     this.headOnly = "HEAD".contentEquals(head.method());
-    this.expectsContinue = head.contains("expect");
+    this.expectsContinue = head.contains(HttpHeaderNames.EXPECT);
     this.body = new BodyReader(requests.context().executor(), this);
     this.writer = new ResponseWriter(connection, this);
     this.memory = connection.newClaim();
@@ -131,7 +133,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     if (body.isEnded() && earlyBodyBytes > 0) {
       returnWindow(earlyBodyBytes);
     }
-    String contentType = toStringOrNull(request.get("content-type"));
+    String contentType = toStringOrNull(request.get(HttpHeaderNames.CONTENT_TYPE));
     writer.requestClient().setContentType(contentType);
     if (GrpcHeaders.isGrpc(contentType)) {
       writer.requestClient().setGrpc(true);
@@ -142,7 +144,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
       var entity =
           body.entity(
               reader.contentType(contentType, body.isAbsent()),
-              request.getLong("content-length", -1L));
+              request.getLong(HttpHeaderNames.CONTENT_LENGTH, -1L));
       writer.requestClient().setBody(body.publisher());
       writer.handle(reader.read(request, entity, writer.requestClient()));
     } catch (RejectedRequestException rejected) {
@@ -234,21 +236,39 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     // A gRPC client would report the length as metadata.
     OptionalLong length =
         writer.requestClient().isGrpc() ? OptionalLong.empty() : OptionalLong.of(bytes.length);
-    Http2Headers headers = ResponseHead.http2(response, connection.context().dates(), length);
+    Http2Headers headers = requests.fields().headers(response, length);
     List<HttpHeader> fields = trailers == null || headOnly ? List.of() : trailers.get();
-    boolean bodiless = headOnly || bytes.length == 0;
+    Http2Headers last = fields.isEmpty() ? null : requests.fields().trailers(fields);
+    byte[] content = headOnly ? NO_BYTES : bytes;
+    ChannelFuture batched = requests.batch().tryAdd(stream, headers, content, last);
+    if (batched == null) {
+      return writeFrames(headers, content, last);
+    }
+    connection.onResponseBytes(0);
+    if (content.length > 0) {
+      connection.onResponseBytes(content.length);
+    }
+    if (last != null) {
+      connection.onResponseBytes(0);
+    }
+    requests.flushSoon();
+    return batched;
+  }
+
+  private ChannelFuture writeFrames(
+      Http2Headers headers, byte[] content, @Nullable Http2Headers trailers) {
     ChannelPromise written = promise();
-    if (!fields.isEmpty()) {
+    if (trailers != null) {
       writeHeaders(headers, false, promise());
-      if (!bodiless) {
-        writeData(Unpooled.wrappedBuffer(bytes), false, promise());
+      if (content.length > 0) {
+        writeData(Unpooled.wrappedBuffer(content), false, promise());
       }
-      writeHeaders(ResponseHead.trailers(fields), true, written);
-    } else if (bodiless) {
+      writeHeaders(trailers, true, written);
+    } else if (content.length == 0) {
       writeHeaders(headers, true, written);
     } else {
       writeHeaders(headers, false, promise());
-      writeData(Unpooled.wrappedBuffer(bytes), true, written);
+      writeData(Unpooled.wrappedBuffer(content), true, written);
     }
     stopReading(written);
     return written;
@@ -256,8 +276,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
 
   @Override
   public void startStreaming(HttpResponse response, OptionalLong length) {
-    writeHeaders(
-        ResponseHead.http2(response, connection.context().dates(), length), false, promise());
+    writeHeaders(requests.fields().headers(response, length), false, promise());
   }
 
   @Override
@@ -286,7 +305,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
       return;
     }
     ChannelPromise written = promise();
-    writeHeaders(ResponseHead.trailers(fields), true, written);
+    writeHeaders(requests.fields().trailers(fields), true, written);
     stopReading(written);
   }
 

@@ -45,6 +45,8 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   private final HttpConnection connection;
   private final RequestReader reader;
   private final Http2ConnectionHandler codec;
+  private final Http2Fields fields;
+  private final Http2ResponseBatch batch;
   private final Http2Connection.PropertyKey exchanges;
 
   /**
@@ -76,6 +78,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
                     .initialWindowSize(STREAM_WINDOW)
                     .maxHeaderListSize(connection.context().maxHeadBytes()))
             .frameListener(new FrameListener())
+            .headerSensitivityDetector((name, value) -> Http2Fields.isUnique(name))
             // Netty's flood limits are only a fallback. FrameGuard's limit on all control frames is
             // normally reached first.
             .decoderEnforceMaxConsecutiveEmptyDataFrames(controlFrames)
@@ -85,6 +88,8 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
             // do not complete in time.
             .gracefulShutdownTimeoutMillis(-1)
             .build();
+    this.fields = new Http2Fields(connection.context().dates());
+    this.batch = new Http2ResponseBatch(codec);
     this.exchanges = codec.connection().newKey();
     codec
         .connection()
@@ -104,10 +109,19 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
     return codec;
   }
 
+  Http2Fields fields() {
+    return fields;
+  }
+
+  Http2ResponseBatch batch() {
+    return batch;
+  }
+
   @Override
   public void handlerAdded(ChannelHandlerContext context) throws Http2Exception {
     ctx = context.pipeline().context(codec);
     shutdown = new Http2Shutdown(codec, context());
+    context.pipeline().addBefore(context().name(), null, batch);
     codec
         .connection()
         .local()
@@ -175,7 +189,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
         || head.scheme() == null
         || head.path() == null
         || head.path().isEmpty()
-        || head.contains(":protocol")) {
+        || head.contains(Http2Headers.PseudoHeaderName.PROTOCOL.value())) {
       // RFC 9113, section 8.3.1, defines the required pseudo-headers.
       throw Http2Exception.streamError(
           id, Http2Error.PROTOCOL_ERROR, "Missing or unsupported pseudo-header");

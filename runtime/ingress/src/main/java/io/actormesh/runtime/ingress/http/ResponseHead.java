@@ -1,12 +1,8 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.Http2Headers;
-import java.util.List;
 import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -43,34 +39,6 @@ final class ResponseHead {
       length.ifPresent(bytes -> headers.set("Content-Length", Long.toString(bytes)));
     }
     return headers;
-  }
-
-  /**
-   * Returns the HTTP/2 headers of a response. Uses Netty's header name constants, whose hash codes
-   * for HPACK are precomputed.
-   */
-  static Http2Headers http2(HttpResponse response, DateHeader dates, OptionalLong length) {
-    Http2Headers headers = new DefaultHttp2Headers(false);
-    headers.status(HttpResponseStatus.valueOf(response.status().intValue()).codeAsText());
-    for (HttpHeader header : response.getHeaders()) {
-      headers.add(header.lowercaseName(), requireSingleLine(header.value()));
-    }
-    headers.set(HttpHeaderNames.DATE, dates.now());
-    if (hasBody(response)) {
-      if (hasContentType(response, length)) {
-        headers.set(HttpHeaderNames.CONTENT_TYPE, contentType(response));
-      }
-      length.ifPresent(bytes -> headers.set(HttpHeaderNames.CONTENT_LENGTH, Long.toString(bytes)));
-    }
-    return headers;
-  }
-
-  static Http2Headers trailers(List<HttpHeader> fields) {
-    Http2Headers trailers = new DefaultHttp2Headers(false, fields.size());
-    for (HttpHeader field : fields) {
-      trailers.add(field.lowercaseName(), requireSingleLine(field.value()));
-    }
-    return trailers;
   }
 
   /**
