@@ -108,8 +108,8 @@ final class IngressHandler {
       completion.acquire(exchange);
       checkParsed(rejected);
       checkHeaderLimits(head);
-      checkUriLength(request);
-      String path = request.getUri().getPathString();
+      String path = exchange.path();
+      checkUriLength(request, path);
       AttachedRoute attachedRoute = attached.match(exchange, path);
       if (attachedRoute != null && !isOverridden(attachedRoute, exchange, path)) {
         return call(exchange, attachedRoute);
@@ -227,9 +227,9 @@ final class IngressHandler {
     }
   }
 
-  private void checkUriLength(HttpRequest request) {
+  private void checkUriLength(HttpRequest request, String path) {
     int length =
-        request.getUri().getPathString().length()
+        path.length()
             + request.getUri().rawQueryString().map(query -> query.length() + 1).orElse(0);
     if (length > maxUri) {
       throw new InvalidRequestException(

@@ -35,6 +35,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.collection.immutable.ArraySeq$;
+import scala.collection.immutable.Seq;
 
 /**
  * Completes a request by building its response, recording its metrics and releasing its concurrency
@@ -286,7 +288,7 @@ public final class RequestCompletion {
 
   private HttpResponse addCommonHeaders(RequestExchange exchange, HttpResponse response) {
     RequestHead head = exchange.head;
-    List<HttpHeader> headers = new ArrayList<>(5);
+    List<HttpHeader> headers = new ArrayList<>(8);
     response.getHeaders().forEach(headers::add);
     if (exchange.session != null) {
       exchange.session.addTokenToResponse(exchange);
@@ -298,8 +300,16 @@ public final class RequestCompletion {
     if (!exchange.trace.state().isEmpty()) {
       headers.add(RawHeader.create(RequestHead.TRACE_STATE, exchange.trace.state()));
     }
-    HttpResponse withHeaders = response.withHeaders(headers);
+    HttpResponse withHeaders = withHeaders(response, headers);
     return compression && !exchange.isGrpc() ? compress(exchange, withHeaders) : withHeaders;
+  }
+
+  /** Replaces the headers. Pekko's Java API would copy them to a {@code Vector} twice. */
+  @SuppressWarnings("unchecked") // Every header of the Java API is also one of the Scala API.
+  private static HttpResponse withHeaders(HttpResponse response, List<HttpHeader> headers) {
+    Seq<?> fields = ArraySeq$.MODULE$.unsafeWrapArray(headers.toArray());
+    return ((org.apache.pekko.http.scaladsl.model.HttpResponse) response)
+        .withHeaders((Seq<org.apache.pekko.http.scaladsl.model.HttpHeader>) fields);
   }
 
   private static HttpResponse compress(RequestExchange exchange, HttpResponse plain) {

@@ -126,6 +126,9 @@ public final class RequestExchange {
 
   private boolean bodyOutlivesResponse;
 
+  /** The cached hash of the client's address, or 0 if it has not been computed. */
+  private int addressHash;
+
   private final ClientAddresses addresses;
   private final @Nullable RequestClient client;
 
@@ -150,6 +153,12 @@ public final class RequestExchange {
   /** Returns the client of the request. */
   public RequestClient client() {
     return requireNonNull(client);
+  }
+
+  /** Returns the path of the request's URI, without rendering it again. */
+  String path() {
+    String parsed = client == null ? null : client.path();
+    return parsed == null ? request.getUri().getPathString() : parsed;
   }
 
   /** Returns the label of the matched route, or null if no route has been matched. */
@@ -288,9 +297,13 @@ public final class RequestExchange {
    * it is anonymous, of its address.
    */
   int flow() {
-    return identity == null
-        ? clientAddress().map(ClientAddresses::hash).orElse(0)
-        : identity.hashCode();
+    if (identity != null) {
+      return identity.hashCode();
+    }
+    if (addressHash == 0) {
+      addressHash = clientAddress().map(ClientAddresses::hash).orElse(0);
+    }
+    return addressHash;
   }
 
   /**

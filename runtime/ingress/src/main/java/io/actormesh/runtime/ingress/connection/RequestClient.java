@@ -34,6 +34,7 @@ public final class RequestClient {
   private final ScheduledExecutorService loop;
   private boolean grpc;
   private String target = "";
+  private @Nullable String path;
   private List<Map.Entry<String, String>> trailers = List.of();
   private @Nullable Publisher<ByteString> body;
 
@@ -72,6 +73,15 @@ public final class RequestClient {
 
   public void setTarget(String rawTarget) {
     target = rawTarget;
+  }
+
+  /** Returns the path as Pekko renders it from the request's URI, or null if it is unknown. */
+  public @Nullable String path() {
+    return path;
+  }
+
+  public void setPath(String renderedPath) {
+    path = renderedPath;
   }
 
   /** Returns the request's trailers, which are known once its body has ended. */

@@ -20,15 +20,16 @@ import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.scaladsl.model.AttributeKey;
 import org.apache.pekko.http.scaladsl.model.HttpHeader;
 import org.apache.pekko.http.scaladsl.model.HttpProtocol;
 import org.apache.pekko.http.scaladsl.model.HttpProtocols;
-import org.apache.pekko.http.scaladsl.model.HttpRequest$;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.http.scaladsl.model.Uri;
 import org.apache.pekko.http.scaladsl.model.headers.Host;
 import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.ArraySeq$;
+import scala.collection.immutable.Map.Map2;
 import scala.collection.immutable.Seq;
 
 /**
@@ -57,8 +58,11 @@ final class RequestReader {
   private String hostText = "";
   private Host host = NO_HOST;
   private Seq<HttpHeader> hosts = seq(NO_HOST);
+  private @Nullable ParsedTarget cachedTarget;
   private String typeText = "application/json";
   private ContentType type = ContentTypes.APPLICATION_JSON;
+
+  private record ParsedTarget(String text, Uri uri, String path) {}
 
   /**
    * Creates a reader for one connection.
@@ -111,8 +115,7 @@ final class RequestReader {
       throw new RejectedRequestException(400, "the request must have exactly one Host header.");
     }
     Seq<HttpHeader> headers = headers(head.headers().iteratorCharSequence());
-    client.setTarget(head.uri());
-    Uri target = uri(head.uri(), hostValues.isEmpty() ? "" : hostValues.get(0));
+    Uri target = uri(head.uri(), hostValues.isEmpty() ? "" : hostValues.get(0), client);
     return request(method, target, headers, entity, protocol, client);
   }
 
@@ -123,11 +126,10 @@ final class RequestReader {
     HttpMethod method = method(head.method().toString());
     joinCookies(head);
     CharSequence authority = head.authority() == null ? head.get("host") : head.authority();
-    client.setTarget(head.path().toString());
     return request(
         method,
-        uri(client.target(), authority == null ? "" : authority.toString()),
-        headers(head.iterator()),
+        uri(head.path().toString(), authority == null ? "" : authority.toString(), client),
+        headers(head),
         entity,
         HttpProtocols.HTTP$div2$u002E0(),
         client);
@@ -152,20 +154,22 @@ final class RequestReader {
       RequestClient client)
       throws RejectedRequestException {
     try {
-      return withAttributes(
-          HttpRequest$.MODULE$.apply(
-              (org.apache.pekko.http.scaladsl.model.HttpMethod) method,
-              target,
-              headers,
-              (org.apache.pekko.http.scaladsl.model.RequestEntity) entity,
-              protocol),
-          client);
+      return new org.apache.pekko.http.scaladsl.model.HttpRequest(
+          (org.apache.pekko.http.scaladsl.model.HttpMethod) method,
+          target,
+          headers,
+          attributes(client),
+          (org.apache.pekko.http.scaladsl.model.RequestEntity) entity,
+          protocol);
     } catch (IllegalArgumentException conflict) {
       throw new RejectedRequestException(422, "the request method does not allow a body.");
     }
   }
 
-  private Uri uri(String target, String hostHeader) throws RejectedRequestException {
+  /** Returns the effective request URI, and records the target and its path in the client. */
+  private Uri uri(String target, String hostHeader, RequestClient client)
+      throws RejectedRequestException {
+    client.setTarget(target);
     if (hostHeader.length() > MAX_HOST_LENGTH) {
       throw new RejectedRequestException(
           400, "the Host header exceeds the limit of " + MAX_HOST_LENGTH + " characters.");
@@ -174,9 +178,21 @@ final class RequestReader {
       host = hostHeader.isEmpty() ? NO_HOST : parseHost(hostHeader);
       hosts = seq(host);
       hostText = hostHeader;
+      cachedTarget = null;
     }
+    ParsedTarget parsed = cachedTarget;
+    if (parsed == null || !parsed.text().equals(target)) {
+      parsed = parseTarget(target);
+      cachedTarget = target.length() <= MAX_CACHED_LENGTH ? parsed : null;
+    }
+    client.setPath(parsed.path());
+    return parsed.uri();
+  }
+
+  private ParsedTarget parseTarget(String target) throws RejectedRequestException {
     try {
-      return RequestTarget.parse(target, host, hosts, secure);
+      Uri uri = RequestTarget.parse(target, host, hosts, secure);
+      return new ParsedTarget(target, uri, RequestTarget.pathString(target, uri));
     } catch (IllegalUriException invalid) {
       throw new RejectedRequestException(400, withPeriod(invalid.info().summary()));
     }
@@ -192,15 +208,18 @@ final class RequestReader {
   /** Returns a placeholder for a request that could not be parsed. */
   org.apache.pekko.http.javadsl.model.HttpRequest placeholder(
       RejectedRequest rejected, RequestClient client) {
-    return withAttributes(org.apache.pekko.http.javadsl.model.HttpRequest.create(), client)
+    return org.apache.pekko.http.javadsl.model.HttpRequest.create()
+        .addAttribute(AttributeKeys.remoteAddress, address)
+        .addAttribute(RequestClient.KEY, client)
         .addAttribute(RejectedRequest.KEY, rejected);
   }
 
-  private org.apache.pekko.http.javadsl.model.HttpRequest withAttributes(
-      org.apache.pekko.http.javadsl.model.HttpRequest request, RequestClient client) {
-    return request
-        .addAttribute(AttributeKeys.remoteAddress, address)
-        .addAttribute(RequestClient.KEY, client);
+  private Map2<AttributeKey<?>, Object> attributes(RequestClient client) {
+    return new Map2<>(
+        (AttributeKey<?>) AttributeKeys.remoteAddress,
+        address,
+        (AttributeKey<?>) RequestClient.KEY,
+        client);
   }
 
   private static HttpProtocol protocol(HttpVersion version) throws RejectedRequestException {
@@ -227,6 +246,19 @@ final class RequestReader {
       Map.Entry<CharSequence, CharSequence> header = all.next();
       if (!isPseudoOrEntityHeader(header.getKey())) {
         headers.add(header(headers.size(), header.getKey(), header.getValue()));
+      }
+    }
+    return seq(headers.toArray(HttpHeader[]::new));
+  }
+
+  private Seq<HttpHeader> headers(Http2Headers all) {
+    List<HttpHeader> headers = new ArrayList<>(all.size());
+    for (Map.Entry<CharSequence, CharSequence> header : all) {
+      if (!isPseudoOrEntityHeader(header.getKey())) {
+        // An entry of the HPACK table caches its strings, so a repeated header is compared by
+        // identity.
+        headers.add(
+            header(headers.size(), header.getKey().toString(), header.getValue().toString()));
       }
     }
     return seq(headers.toArray(HttpHeader[]::new));

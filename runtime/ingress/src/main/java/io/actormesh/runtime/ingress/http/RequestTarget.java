@@ -58,6 +58,13 @@ final class RequestTarget {
         host);
   }
 
+  /** Returns the path of a parsed target as Pekko renders it, with normalized percent-encoding. */
+  static String pathString(String target, Uri uri) {
+    int query = target.indexOf('?');
+    int end = query < 0 ? target.length() : query;
+    return isPlainPath(target, end) ? target.substring(0, end) : uri.path().toString();
+  }
+
   /**
    * Creates a URI from validated parts. Pekko's public factories run its parser on the query again,
    * so this method uses the package-private factory to which they delegate.
@@ -68,18 +75,32 @@ final class RequestTarget {
   }
 
   /**
-   * Parses a simple path. Returns null if the path is not absolute, or contains a character that is
-   * neither a slash nor accepted by {@link #isPlain}.
+   * Returns whether the path is absolute, and consists of slashes and unreserved characters. No
+   * segment may start with a dot, because the segments {@code .} and {@code ..} require
+   * normalization.
    */
-  private static Uri.@Nullable Path path(String target, int end) {
+  private static boolean isPlainPath(String target, int end) {
     if (end == 0 || target.charAt(0) != '/') {
+      return false;
+    }
+    for (int i = 1; i < end; i++) {
+      char c = target.charAt(i);
+      if (c == '.' ? target.charAt(i - 1) == '/' : c != '/' && !isPlain(c)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Parses a path, or returns null if {@link #isPlainPath} does not accept it. */
+  private static Uri.@Nullable Path path(String target, int end) {
+    if (!isPlainPath(target, end)) {
       return null;
     }
     Uri.Path path = EMPTY_PATH;
     int segmentEnd = end;
     for (int i = end - 1; i >= 0; i--) {
-      char c = target.charAt(i);
-      if (c == '/') {
+      if (target.charAt(i) == '/') {
         if (i + 1 < segmentEnd) {
           path =
               new Uri$Path$Segment(
@@ -87,8 +108,6 @@ final class RequestTarget {
         }
         path = new Uri$Path$Slash(path);
         segmentEnd = i;
-      } else if (!isPlain(c)) {
-        return null;
       }
     }
     return path;
@@ -111,10 +130,7 @@ final class RequestTarget {
     return true;
   }
 
-  /**
-   * Returns whether the character is unreserved and not a dot. Dots are excluded because the
-   * segments {@code .} and {@code ..} require normalization.
-   */
+  /** Returns whether the character is unreserved and not a dot. */
   private static boolean isPlain(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')

@@ -34,6 +34,14 @@ class RequestTargetTest {
         .isEqualTo(describe(() -> parseWithPekko(target)));
   }
 
+  @Property(tries = 2000)
+  void rendersPathsLikePekkoHttp(@ForAll("targets") String target) {
+    if (!describe(() -> parseWithPekko(target)).equals("none")) {
+      Uri uri = parseWithPekko(target);
+      assertThat(RequestTarget.pathString(target, uri)).isEqualTo(uri.path().toString());
+    }
+  }
+
   private static Uri parseWithPekko(String target) {
     return HttpRequest$.MODULE$.effectiveUri(
         Uri$.MODULE$.parseHttpRequestTarget(
