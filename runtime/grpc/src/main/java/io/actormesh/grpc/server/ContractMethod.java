@@ -51,7 +51,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       if (operation.streamsReply()) {
         var unused = call.openStream();
       }
-      SingleRequest.read(call, message -> invoke(call, decodeRequest(message, key)));
+      SingleRequest.read(call, message -> invokeAfterRead(call, decodeRequest(message, key)));
       return;
     }
     StreamedRequest request = new StreamedRequest(call);
@@ -99,6 +99,14 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     } catch (IllegalArgumentException | CharacterCodingException invalid) {
       throw Problems.badRequest("Invalid " + BINARY_KEY + " (expected: UTF-8 text in base64).");
     }
+  }
+
+  /**
+   * Calls the service after the event loop has decoded all requests that it has read. The calls
+   * then reach the actor in a burst, which wakes its thread once instead of once per call.
+   */
+  private void invokeAfterRead(GrpcCall call, C message) {
+    call.post(() -> invoke(call, message));
   }
 
   private void invoke(GrpcCall call, C message) {
