@@ -58,6 +58,7 @@ public final class RequestCompletion {
 
   private final Limiter limiter;
   private final Ticker ticker;
+  private final ServiceErrors serviceErrors;
   private final CallGateway gateway;
   private final ReplyResponses replies;
   private final IngressObserver observer;
@@ -76,6 +77,7 @@ public final class RequestCompletion {
     this.replies = new ReplyResponses(messages, settings.security().limits().response());
     this.limiter = limiter;
     this.ticker = wiring.ticker();
+    this.serviceErrors = new ServiceErrors(ticker);
     this.sharedClientWarning = new SharedClientWarning(ticker.nowNanos());
     this.gateway = wiring.gateway();
     this.observer = wiring.observer();
@@ -229,7 +231,7 @@ public final class RequestCompletion {
     }
     // The ingress encodes replies itself, which runs the application's getters.
     if (cause instanceof MeshFailure || problem.code() == FailureCode.REPLY_NOT_SERIALIZABLE) {
-      problem = ServiceErrors.redact(problem, exchange.head.requestId());
+      problem = serviceErrors.redact(problem, exchange.head.requestId());
     }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
     if (retryable && problem.retryAfter() == null) {

@@ -1,7 +1,11 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.throttle.Gcra;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,16 +17,31 @@ final class ServiceErrors {
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceErrors.class);
 
-  private ServiceErrors() {}
+  /** The log receives at most 10 lines per second, after a burst of 100. */
+  private static final long LOG_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
+
+  private static final long LOG_BURST_NANOS = 100 * LOG_INTERVAL_NANOS;
+
+  private final Ticker ticker;
+  private final AtomicLong nextLineNanos;
+
+  ServiceErrors(Ticker ticker) {
+    this.ticker = ticker;
+    this.nextLineNanos = new AtomicLong(ticker.nowNanos());
+  }
 
   /**
    * Returns the problem of a failed call or reply stream as the client may see it. If the detail
    * can quote an exception, it is logged with the request ID and replaced.
    */
-  static ProblemDetails redact(ProblemDetails problem, String requestId) {
+  ProblemDetails redact(ProblemDetails problem, String requestId) {
     FailureCode code = problem.code();
     return switch (code) {
       case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL -> {
+        if (!tryAcquireLine()) {
+          yield problem.withDetail(
+              code.meaning() + " See the node's log for the causes of similar failures.");
+        }
         LOG.warn(
             "Request {} to {}/{} failed with {}: {}",
             requestId,
@@ -41,5 +60,16 @@ final class ServiceErrors {
           problem.withDetail(code.meaning() + " See the serving node's log for the cause.");
       default -> problem;
     };
+  }
+
+  private boolean tryAcquireLine() {
+    long now = ticker.nowNanos();
+    long previous =
+        nextLineNanos.getAndUpdate(
+            next -> {
+              long debt = Gcra.debt(next, now);
+              return debt < LOG_BURST_NANOS ? now + debt + LOG_INTERVAL_NANOS : next;
+            });
+    return Gcra.debt(previous, now) < LOG_BURST_NANOS;
   }
 }

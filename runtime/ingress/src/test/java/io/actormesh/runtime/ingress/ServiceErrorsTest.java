@@ -1,0 +1,35 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.test.ManualTicker;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ServiceErrorsTest {
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final ServiceErrors errors = new ServiceErrors(ticker);
+
+  @Test
+  void logsABurstAndThenTenFailuresPerSecond() {
+    assertThat(loggedOf(500)).isEqualTo(100);
+
+    ticker.advance(Duration.ofSeconds(1));
+
+    assertThat(loggedOf(500)).isEqualTo(10);
+  }
+
+  /** Returns the number of failures whose detail refers the client to a line in the log. */
+  private long loggedOf(int failures) {
+    ProblemDetails problem = ProblemDetails.of(FailureCode.SERVICE_FAILED, "secret");
+    List<String> details =
+        Stream.generate(() -> errors.redact(problem, "r1").detail()).limit(failures).toList();
+    assertThat(details).noneMatch(detail -> detail.contains("secret"));
+    return details.stream().filter(detail -> detail.contains("request ID r1")).count();
+  }
+}
