@@ -47,6 +47,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private @Nullable SilenceDetector silenceDetector;
   private int maxPayloadBytes;
   private PeerIdentity identity = PeerIdentity.UNPROVEN;
+  private boolean renewalRequested;
   private boolean retiring;
   private boolean draining;
   private boolean closed;
@@ -76,7 +77,11 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
 
   /** Returns whether a call can be written immediately. */
   boolean isReady() {
-    return credits.isAvailable() && !retiring && !closed && outbox.isWritable();
+    return credits.isAvailable()
+        && !retiring
+        && !closed
+        && outbox.isWritable()
+        && !definitions.isExhausted();
   }
 
   /**
@@ -134,6 +139,11 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     credits.spend(call.payloadBytes);
     int operation = definitions.operation(call.key(), outbox, writer);
     int caller = definitions.caller(call.caller(), outbox, writer);
+    if (definitions.isNearlyExhausted() && !renewalRequested) {
+      // An ID cannot be reassigned, but a new connection starts without definitions.
+      renewalRequested = true;
+      lane.renewNow();
+    }
     long micros = Math.max(1, (call.deadlineNanos() - nowNanos) / 1000);
     ByteBuf out = outbox.nextFrameBuffer();
     if (!call.baggage().isEmpty()) {

@@ -321,8 +321,8 @@ final class LinkLane implements OutboundCallOwner {
   }
 
   /**
-   * Renews the connection after the certificates of this node or the peer have changed. Runs on the
-   * event loop.
+   * Renews the connection after the certificates of this node or the peer have changed, or before
+   * it runs out of definition IDs. Runs on the event loop.
    */
   void renewNow() {
     if (current != null || dialer.isDialing()) {
@@ -416,7 +416,7 @@ final class LinkLane implements OutboundCallOwner {
     String text =
         "Failed to renew the connection to "
             + describePeer()
-            + ", so it still uses the old certificates: "
+            + ", so the old connection and its old certificates stay in use: "
             + reason
             + ".";
     if (renewalWarning == null) {

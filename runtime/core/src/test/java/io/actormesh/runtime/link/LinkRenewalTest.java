@@ -85,6 +85,22 @@ class LinkRenewalTest {
   }
 
   @Test
+  void linkCarriesMoreCallerNamesThanOneConnectionCanDefine() {
+    server.handler.setBehavior(call -> TestInboundHandler.reply(call, call.caller()));
+    Link link = client.transport().to(server.peer());
+    for (int first = 0; first < 21_000; first += 500) {
+      List<TestCall> calls = new ArrayList<>();
+      for (int i = first; i < first + 500; i++) {
+        calls.add(TestCall.echo("c").from("cluster@east/node-" + i));
+        link.send(calls.get(i - first));
+      }
+      await().pollInterval(Duration.ofMillis(5)).until(() -> LinkContract.allCompleted(calls));
+      assertThat(calls).allMatch(call -> call.outcomes().equals(List.of("reply " + call.caller())));
+    }
+    assertThat(client.states).hasSize(1).allMatch(state -> state.startsWith("UP"));
+  }
+
+  @Test
   void failedRenewalKeepsConnectionAndReportsWarning() throws IOException {
     try (ServerSocket serverSocket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       LinkPeer peer = server.peerAt(serverSocket.getLocalPort());

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class ReceivedDefinitions {
 
   /**
-   * The maximum definition ID. It protects against faulty peers and far exceeds the number of
-   * operations or services in any application.
+   * The maximum definition ID, which bounds the memory of a connection. A caller replaces its
+   * connection before it reaches this ID.
    */
-  private static final int MAX_ID = 10_000;
+  static final int MAX_ID = 10_000;
 
   private final List<OperationKey> operations = new ArrayList<>();
   private final List<String> callers = new ArrayList<>();

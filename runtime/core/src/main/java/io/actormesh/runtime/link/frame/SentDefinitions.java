@@ -16,10 +16,26 @@ public final class SentDefinitions {
   public static final int OPERATION = 1;
   public static final int CALLER = 2;
 
+  /** The number of IDs after which the connection is replaced, while calls can still use it. */
+  private static final int RENEW_AT = ReceivedDefinitions.MAX_ID * 9 / 10;
+
   private final Map<OperationKey, Integer> operations = new HashMap<>();
   private final Map<String, Integer> callers = new HashMap<>();
   private @Nullable OperationKey lastKey;
   private int lastId;
+
+  /** The number of assigned IDs of the kind that has more. */
+  private int assigned;
+
+  /** Returns whether so many IDs are assigned that the connection should be replaced. */
+  public boolean isNearlyExhausted() {
+    return assigned >= RENEW_AT;
+  }
+
+  /** Returns whether the peer would reject another ID, so that no call may be written. */
+  public boolean isExhausted() {
+    return assigned > ReceivedDefinitions.MAX_ID;
+  }
 
   @SuppressWarnings("ReferenceEquality") // Reference equality is a fast path before the map lookup.
   public int operation(OperationKey key, FrameOutbox outbox, FrameWriter writer) {
@@ -41,6 +57,7 @@ public final class SentDefinitions {
   private int defineOperation(OperationKey key, ByteBuf out, FrameWriter writer) {
     int id = operations.size();
     operations.put(key, id);
+    assigned = Math.max(assigned, id + 1);
     int start = writer.begin(out, FrameType.DEFINE, 0);
     out.writeByte(OPERATION);
     FrameFields.writeVarint(out, id);
@@ -56,6 +73,7 @@ public final class SentDefinitions {
   private int defineCaller(String name, ByteBuf out, FrameWriter writer) {
     int id = callers.size();
     callers.put(name, id);
+    assigned = Math.max(assigned, id + 1);
     int start = writer.begin(out, FrameType.DEFINE, 0);
     out.writeByte(CALLER);
     FrameFields.writeVarint(out, id);
