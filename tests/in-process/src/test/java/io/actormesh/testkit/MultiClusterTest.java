@@ -22,9 +22,11 @@ import io.actormesh.runtime.controller.PolicyOutcome.Status;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.health.HealthResult;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.remote.ClusterCall;
 import io.actormesh.runtime.remote.ClusterProtocol;
+import io.actormesh.test.OpenSsl;
 import io.actormesh.testkit.Depot.Locate;
 import io.actormesh.testkit.Depot.Located;
 import io.netty.buffer.ByteBuf;
@@ -176,6 +178,97 @@ class MultiClusterTest {
     clusters.east.node(0).weight("depot", 0).toCompletableFuture().get(30, SECONDS);
 
     awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @Test
+  void callsFailOverWhileAllLocalEndpointsAreUnhealthy() {
+    awaitServedBy(TwoClusters.TWIN, "east");
+
+    clusters.twinHealth = HealthResult.failed("no database");
+    awaitServedBy(TwoClusters.TWIN, "west");
+
+    clusters.twinHealth = HealthResult.ok();
+    awaitServedBy(TwoClusters.TWIN, "east");
+  }
+
+  @Test
+  void callsFailOverWhileAllLocalEndpointsAreEjected() throws Exception {
+    hostInEast();
+    setPolicy(clusters.east, "depot", "ejection { max-share = 1, failures = 1, base-time = 3 s }");
+
+    assertThat(failureOf(depot().<Located>ask(Depot.Crash::new)).code())
+        .isEqualTo(FailureCode.SERVICE_FAILED);
+
+    assertThat(locate(depot()).cluster()).isEqualTo("west");
+    awaitServedBy(Depot.CONTRACT, "east");
+  }
+
+  @Test
+  void clustersMayUseDifferentCodecs() throws Exception {
+    setPolicy(clusters.east, "depot", "codec = kryo");
+    assertThat(locate(depot()).text()).isEqualTo("Grüße");
+    depot().tell(new Depot.Note("kryo")).get(30, SECONDS);
+    await().until(() -> clusters.received.contains(new Depot.Note("kryo")));
+    contractsMayEvolveSeparately();
+
+    setPolicy(clusters.east, "depot", "");
+    setPolicy(clusters.west, "depot", "codec = kryo");
+    assertThat(locate(depot()).text()).isEqualTo("Grüße");
+  }
+
+  @Test
+  void changedClientCertificateIsUsedWithoutARestart() throws Exception {
+    OpenSsl certificates = clusters.certificates;
+    certificates.replace("east.pem", "customer.pem");
+    certificates.replace("east.key", "customer.key");
+    try {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(TwoClusters.admin(clusters.east, "/mesh/v1/check"))
+                      .contains("not a trusted remote cluster", "customer"));
+    } finally {
+      certificates.signed("ca", "east", "/CN=east", "subjectAltName=IP:127.0.0.1");
+    }
+
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @Test
+  void authorityIsReplacedWithoutARestart() throws Exception {
+    OpenSsl certificates = clusters.certificates;
+    certificates.authority("next-ca");
+    for (String name : List.of("east", "west", "customer")) {
+      certificates.signed("next-ca", name, "/CN=" + name, "subjectAltName=IP:127.0.0.1");
+    }
+    certificates.signed("ca", "retired", "/CN=east", "subjectAltName=IP:127.0.0.1");
+    certificates.replace("ca.key", "next-ca.key");
+    certificates.replace("ca.pem", "next-ca.pem");
+
+    await()
+        .ignoreExceptions()
+        .until(
+            () -> clusters.requestWest("east", ClusterProtocol.HEALTH_PATH, null).statusCode(),
+            status -> status == 200);
+
+    assertThat(clusters.requestWest("retired", ClusterProtocol.HEALTH_PATH, null).statusCode())
+        .isEqualTo(403);
+    // A restart of west leaves east no connection that was established with the old authority.
+    clusters.west.close();
+    clusters.west = clusters.startWest();
+    awaitServedBy(Depot.CONTRACT, "west");
+  }
+
+  @Test
+  void failoverDoesNotBypassTheAccessRulesOfTheCallingCluster() throws Exception {
+    setPolicy(
+        clusters.east, "depot", "access.rules = [{ deny = [\"node:*\"], operations = [locate] }]");
+
+    MeshFailure denied = locateFailure(depot());
+
+    assertThat(denied.code()).isEqualTo(FailureCode.FORBIDDEN);
+    assertThat(denied.started()).isEqualTo(Started.NO);
+    depot().tell(new Depot.Note("allowed")).get(30, SECONDS);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.actormesh.membership.tls.Credentials;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyOutcome;
+import io.actormesh.runtime.health.HealthResult;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.UnusedPorts;
@@ -19,26 +20,32 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two single-node clusters that name each other. West hosts {@code depot}, {@code spare} and {@code
- * private}, and exports the first two. East hosts nothing at first.
+ * Two single-node clusters that name each other. West exports {@code depot}, {@code spare}, {@code
+ * twin} and {@code feed}, and also hosts {@code private}. Of these, east hosts only {@code twin}.
  */
 final class TwoClusters implements AutoCloseable {
 
   static final ServiceContract<Depot.Command> SPARE = Depot.contract("spare");
+  static final ServiceContract<Depot.Command> TWIN = Depot.contract("twin");
   static final ServiceContract<Depot.Command> PRIVATE = Depot.contract("private");
   static final ServiceContract<Depot.Command> SINGLE = Depot.contract("single");
 
   final Queue<Depot.Command> received = new ConcurrentLinkedQueue<>();
+  final StreamDepot feed = new StreamDepot();
   final OpenSsl certificates;
   final int eastPort = UnusedPorts.next();
   final int westPort = UnusedPorts.next();
   final MeshCluster east;
   MeshCluster west;
+
+  /** The result of the health check of {@code twin} in east. */
+  volatile HealthResult twinHealth = HealthResult.ok();
 
   TwoClusters(Path folder) throws IOException, InterruptedException {
     certificates = OpenSsl.in(folder);
@@ -56,6 +63,9 @@ final class TwoClusters implements AutoCloseable {
                 (node, index) ->
                     node.expose(Depot.CONTRACT)
                         .expose(SPARE)
+                        .expose(StreamDepot.CONTRACT)
+                        .host(TWIN, () -> Depot.create("east", received))
+                        .check(TWIN, "switch", () -> CompletableFuture.completedFuture(twinHealth))
                         .host(SINGLE, Placement.single(), () -> Depot.create("east", received)))
             .start();
   }
@@ -66,10 +76,10 @@ final class TwoClusters implements AutoCloseable {
         .each(
             (node, index) -> {
               for (ServiceContract<Depot.Command> contract :
-                  List.of(Depot.CONTRACT, SPARE, PRIVATE)) {
+                  List.of(Depot.CONTRACT, SPARE, TWIN, PRIVATE)) {
                 node.host(contract, () -> Depot.create("west", received));
               }
-              node.expose(Depot.CONTRACT);
+              node.expose(Depot.CONTRACT).host(StreamDepot.CONTRACT, feed::create);
             })
         .start();
   }
@@ -80,8 +90,11 @@ final class TwoClusters implements AutoCloseable {
       ingress { port = PORT, tls { certificate-file = "DIR/SELF.pem", key-file = "DIR/SELF.key" } }
       remote-clusters {
         default { authority-file = "DIR/ca.pem", certificate-file = "DIR/SELF.pem", key-file = "DIR/SELF.key" }
-        OTHER { addresses = ["127.0.0.1:REMOTE"], client-name = OTHER, exports = [depot, spare] }
+        OTHER { addresses = ["127.0.0.1:REMOTE"], client-name = OTHER, exports = [depot, spare, twin, feed] }
+        default.reload-interval = 100 ms
       }
+      ingress.tls.reload-interval = 100 ms
+      services.twin.health.interval = 100 ms
       services.default { failover.clusters = [OTHER], deadline = 20 s, throttle.fail-fast-after = 300 ms }
     }
     """

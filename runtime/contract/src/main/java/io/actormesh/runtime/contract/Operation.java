@@ -167,13 +167,13 @@ public final class Operation<C> {
 
   /**
    * Returns whether the operation can be called in another cluster, which requires that it has no
-   * actor references and no streams.
+   * actor references.
    *
    * @hidden
    */
   @ApiStatus.Internal
   public boolean canCrossClusters() {
-    return !usesReferences && !streamsReply() && !streamsArgument();
+    return !usesReferences;
   }
 
   /**

@@ -54,9 +54,9 @@ public final class OperationAccess {
   }
 
   /**
-   * Returns the rejection for a call from this node to an external service, or {@code null} if the
-   * call is allowed. Unlike a hosted service, an external service without rules is open in the
-   * {@code prod} profile, because it authorizes its callers itself.
+   * Returns the rejection for a call from this node to an external service or another cluster, or
+   * {@code null} if the call is allowed. Unlike a hosted service, such a target without rules is
+   * open in the {@code prod} profile, because it authorizes its callers itself.
    */
   public @Nullable Refusal externalRefusal(
       AccessPolicy policy, String caller, @Nullable String identity) {

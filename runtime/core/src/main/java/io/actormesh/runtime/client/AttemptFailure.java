@@ -78,7 +78,14 @@ public record AttemptFailure(
         switch (failure.code()) {
           case NO_ROUTE, DRAINING -> Evidence.LEAVING;
           case UNKNOWN_SERVICE, UNKNOWN_OPERATION, INCOMPATIBLE -> Evidence.UNSUPPORTED;
-          case QUEUE_FULL, OVERLOADED, CALLER_LIMIT, INGRESS_LIMIT, NO_CREDIT -> Evidence.REFUSED;
+          case QUEUE_FULL,
+              OVERLOADED,
+              CALLER_LIMIT,
+              INGRESS_LIMIT,
+              NO_CREDIT,
+              STREAM_LIMIT,
+              TOO_MANY_STREAMS ->
+              Evidence.REFUSED;
           case ENDPOINT_LOST -> Evidence.UNSENT;
           default -> Evidence.FINAL;
         };

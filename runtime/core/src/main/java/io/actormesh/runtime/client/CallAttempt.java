@@ -151,6 +151,11 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
+  public boolean hasStreams() {
+    return call.argument != null || call.target.operation().streamsReply();
+  }
+
+  @Override
   public long deadlineNanos() {
     return call.deadlineNanos;
   }

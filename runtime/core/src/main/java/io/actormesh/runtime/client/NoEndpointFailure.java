@@ -84,6 +84,6 @@ public final class NoEndpointFailure {
     }
     return call.target.operation().canCrossClusters()
         ? ""
-        : " An operation with actor references or streams does not fail over to another cluster.";
+        : " An operation with actor references does not fail over to another cluster.";
   }
 }

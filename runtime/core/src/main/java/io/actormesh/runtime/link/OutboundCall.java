@@ -116,6 +116,11 @@ public abstract class OutboundCall extends OutboundSlot {
     return null;
   }
 
+  /** Returns whether the operation has a streamed argument or a streamed reply. */
+  public boolean hasStreams() {
+    return argument() != null;
+  }
+
   /**
    * Called when the service replies.
    *

@@ -80,7 +80,7 @@ final class ClusterRules {
    * Settings in the default section apply only to the calls that can.
    *
    * @param stateful whether the service is keyed, a singleton or external
-   * @param localOperations the operations that have actor references or streams
+   * @param localOperations the operations that have actor references
    */
   static List<Finding> checkService(
       StrictConfig section, TrafficPolicy traffic, boolean stateful, Set<String> localOperations) {
@@ -128,7 +128,7 @@ final class ClusterRules {
     String problem =
         "the operations "
             + new TreeSet<>(operations)
-            + " have actor references or streams, so they are never sent to another cluster";
+            + " have actor references, so they are never sent to another cluster";
     return Optional.of(
         explicit
             ? Finding.error(path, origin, problem, "Remove these operations from the rule")

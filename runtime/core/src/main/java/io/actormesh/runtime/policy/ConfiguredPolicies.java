@@ -412,7 +412,7 @@ public final class ConfiguredPolicies implements Policies {
    * against them. Later policy changes are checked in the same way.
    *
    * @param statefulServices tests whether a service is keyed, a singleton or external
-   * @param operations the operations with actor references or streams, by service
+   * @param operations the operations with actor references, by service
    * @hidden
    */
   @ApiStatus.Internal

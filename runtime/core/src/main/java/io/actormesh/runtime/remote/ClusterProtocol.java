@@ -6,6 +6,12 @@ public final class ClusterProtocol {
   /** The path to which a {@link ClusterCall} is posted. */
   public static final String CALL_PATH = "/.actormesh/v1/call";
 
+  /** The path of a call with streams, whose request and response consist of frames. */
+  public static final String STREAM_PATH = "/.actormesh/v1/stream";
+
+  /** The header of a health response that is present if the ingress serves streaming calls. */
+  public static final String STREAMS_HEADER = "mesh-cluster-streams";
+
   /** The path that returns the {@link ExportState} of each exported service. */
   public static final String HEALTH_PATH = "/.actormesh/v1/health";
 

@@ -101,7 +101,7 @@ final class NodeNetwork {
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
             node.ticker()::nowNanos);
     plan.policies().onChange(endpoints::reconfigure);
-    this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, started);
+    this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, accessGate, started);
     this.evidence = new CallerEvidence(endpoints);
     this.authorization = new HostingAuthorization(endpoints, node.callbacks().executor());
     this.links =

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
@@ -21,7 +22,11 @@ final class NodeRemoteClusters {
   private final RemoteClusters clusters;
 
   NodeRemoteClusters(
-      NodePlan plan, NodeSystem node, EndpointDirectory endpoints, StartedParts started) {
+      NodePlan plan,
+      NodeSystem node,
+      EndpointDirectory endpoints,
+      AccessGate access,
+      StartedParts started) {
     this.policies = plan.policies();
     this.endpoints = endpoints;
     Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
@@ -30,7 +35,9 @@ final class NodeRemoteClusters {
             new HttpTransport(node.loops(), node.ticker(), blocking),
             node.loops(),
             node.ticker(),
-            policies);
+            policies,
+            access,
+            node.config().subscribeTimeout());
     this.clusters =
         started.add(
             "remote clusters",

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.cluster;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.RemoteClusterSettings;
+import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressExtension;
@@ -12,6 +13,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import io.actormesh.runtime.remote.ExportState;
+import io.actormesh.runtime.stream.StreamRunner;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -32,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** The extension of the ingress that serves the calls and health checks of other clusters. */
 public final class ClusterIngress implements IngressExtension {
 
-  private static final RawHeader VERSION = RawHeader.create(ClusterProtocol.VERSION_HEADER, "1");
+  static final RawHeader VERSION = RawHeader.create(ClusterProtocol.VERSION_HEADER, "1");
+
+  private static final RawHeader STREAMS = RawHeader.create(ClusterProtocol.STREAMS_HEADER, "true");
 
   private final Exports exports;
   private final TrustedClusters trusted;
@@ -47,14 +51,24 @@ public final class ClusterIngress implements IngressExtension {
   @Override
   public RouteMatcher start(IngressContext context) {
     trusted.watch(context.system());
-    ClusterCallRoute calls = new ClusterCallRoute(trusted, exports, context.wiring());
+    ExportedOperations operations = new ExportedOperations(exports, context.wiring());
+    ClusterCallRoute calls = new ClusterCallRoute(trusted, operations);
+    ClusterStreamRoute streams =
+        new ClusterStreamRoute(
+            trusted,
+            operations,
+            new StreamRunner(context.system(), HostDispatchers.POOL),
+            context.settings().requests().maxBody());
     return new RouteMatcher() {
       @Override
       public @Nullable AttachedRoute match(RequestExchange exchange, String path) {
-        return path.equals(ClusterProtocol.CALL_PATH)
-                && exchange.request.method() == HttpMethods.POST
-            ? calls
-            : null;
+        if (exchange.request.method() != HttpMethods.POST) {
+          return null;
+        }
+        if (path.equals(ClusterProtocol.STREAM_PATH)) {
+          return streams;
+        }
+        return path.equals(ClusterProtocol.CALL_PATH) ? calls : null;
       }
 
       @Override
@@ -108,7 +122,7 @@ public final class ClusterIngress implements IngressExtension {
         states.put(service, draining && state == ExportState.READY ? ExportState.DRAINING : state);
       }
     }
-    return ok(ExportState.format(states).getBytes(StandardCharsets.UTF_8));
+    return ok(ExportState.format(states).getBytes(StandardCharsets.UTF_8)).addHeader(STREAMS);
   }
 
   static HttpResponse ok(byte[] body) {

@@ -26,8 +26,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /** An operation that other clusters can call. Thread-safe. */
 final class ExportedOperation<C> {
@@ -37,34 +39,56 @@ final class ExportedOperation<C> {
   private final ServiceContract<C> contract;
   private final Operation<C> operation;
   private final PublishedPolicy policy;
+  private final IngressWiring wiring;
   private final Map<String, OperationCodec<C>> codecs = new ConcurrentHashMap<>();
 
   /** The incompatibility, if any, of each schema that callers have sent. */
   private final Map<String, Optional<String>> schemas = new ConcurrentHashMap<>();
 
-  ExportedOperation(ServiceContract<C> contract, Operation<C> operation, PublishedPolicy policy) {
+  ExportedOperation(
+      ServiceContract<C> contract,
+      Operation<C> operation,
+      PublishedPolicy policy,
+      IngressWiring wiring) {
     this.contract = contract;
     this.operation = operation;
     this.policy = policy;
+    this.wiring = wiring;
+  }
+
+  boolean streamsArgument() {
+    return operation.streamsArgument();
+  }
+
+  boolean streamsReply() {
+    return operation.streamsReply();
+  }
+
+  int maxPayload() {
+    return policy.current().maxPayload();
+  }
+
+  ExportedStreams streams(OperationKey key) {
+    return new ExportedStreams(contract.name() + "/" + operation.name(), codec(key), maxPayload());
   }
 
   /**
    * Decodes the message and sends it through this node's call path.
    *
-   * @param timeout the time that remains until the deadline
-   * @return the encoded reply, which is empty for a one-way call
+   * @param argument the request stream, or null if the operation has none
    * @throws MeshFailure if the call is rejected before it starts
    */
-  CompletionStage<byte[]> call(
+  CompletableFuture<Object> call(
       String cluster,
       ClusterCall call,
       ByteBuf payload,
-      Duration timeout,
-      AttachedRequest request,
-      IngressWiring wiring) {
-    OperationCodec<C> codec = codec(call.key());
+      @Nullable Source<Object, NotUsed> argument,
+      AttachedRequest request) {
     int payloadBytes = payload.readableBytes();
-    C message = decode(codec, payload);
+    C message = decode(codec(call.key()), payload, argument);
+    // The call path fails a call whose deadline has already expired.
+    Duration timeout =
+        call.timeout().minusNanos(wiring.ticker().nowNanos() - request.startedNanos());
     String caller = MeshCaller.remote(cluster, call.caller());
     CallOptions options =
         new CallOptions(
@@ -94,10 +118,7 @@ final class ExportedOperation<C> {
                 call.identity(),
                 call.baggage()));
     try {
-      CompletableFuture<Object> reply =
-          wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
-      request.client().whenClosed(() -> reply.cancel(false));
-      return reply.thenApply(value -> operation.oneWay() ? new byte[0] : encode(codec, value));
+      return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
     } finally {
       AmbientContext.leave(outer);
     }
@@ -107,7 +128,7 @@ final class ExportedOperation<C> {
     if (!operation.canCrossClusters()) {
       throw failure(
           FailureCode.INCOMPATIBLE,
-          "The operation has actor references or streams, so another cluster cannot call it.");
+          "The operation has actor references, so another cluster cannot call it.");
     }
     if (schemas.size() > MAX_SCHEMAS) {
       schemas.clear();
@@ -128,8 +149,9 @@ final class ExportedOperation<C> {
     }
   }
 
-  private C decode(OperationCodec<C> codec, ByteBuf payload) {
-    int limit = policy.current().maxPayload();
+  private C decode(
+      OperationCodec<C> codec, ByteBuf payload, @Nullable Source<Object, NotUsed> argument) {
+    int limit = maxPayload();
     if (payload.readableBytes() > limit) {
       throw failure(
           FailureCode.TOO_LARGE,
@@ -140,16 +162,20 @@ final class ExportedOperation<C> {
               + " bytes.");
     }
     try {
-      return codec.decodeRequest(payload, operation.oneWay() ? null : PlaceholderRef.INSTANCE);
+      return codec.decodeRequest(
+          payload, operation.oneWay() ? null : PlaceholderRef.INSTANCE, argument);
     } catch (CodecException e) {
       throw failure(FailureCode.NOT_READABLE, String.valueOf(e.getMessage()));
     }
   }
 
-  private byte[] encode(OperationCodec<C> codec, Object reply) {
+  /** Returns the encoded reply, which is empty for a one-way call. */
+  byte[] encode(OperationKey key, Object reply) {
+    if (operation.oneWay()) {
+      return new byte[0];
+    }
     try {
-      ByteBuf encoded =
-          codec.encodeReply(reply, ByteBufAllocator.DEFAULT, policy.current().maxPayload());
+      ByteBuf encoded = codec(key).encodeReply(reply, ByteBufAllocator.DEFAULT, maxPayload());
       try {
         return ByteBufUtil.getBytes(encoded);
       } finally {
