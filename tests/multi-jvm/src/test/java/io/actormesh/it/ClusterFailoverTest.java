@@ -14,6 +14,8 @@ import io.actormesh.test.OpenSsl;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,13 +53,7 @@ class ClusterFailoverTest {
   @Test
   @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void callsSurviveKilledDrainedAndSuspendedNodesInBothClusters() throws Exception {
-    OpenSsl certificates = OpenSsl.in(folder);
-    certificates.authority("ca");
-    certificates.signed("ca", "east", "/CN=east", "extendedKeyUsage=clientAuth");
-    certificates.signed("ca", "west", "/CN=west", "subjectAltName=IP:127.0.0.1");
-    Files.writeString(
-        folder.resolve("west.conf"),
-        "include classpath(\"it.conf\")\nactormesh.remote-clusters.east.exports = [probe]");
+    prepareWest("IP:127.0.0.1");
     try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westA = JvmMesh.of(ProbeNode.class, 1);
         JvmMesh westB = JvmMesh.of(ProbeNode.class, 1)) {
@@ -116,6 +112,65 @@ class ClusterFailoverTest {
         Driver.kill(driver);
       }
     }
+  }
+
+  @Test
+  @Timeout(value = 4, unit = TimeUnit.MINUTES)
+  void hostNameOfRemoteIngressIsResolvedAgain() throws Exception {
+    prepareWest("DNS:west.test");
+    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 west.test\n");
+    try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);
+        JvmMesh west = JvmMesh.of(ProbeNode.class, 1)) {
+      JvmNode ingress = exporting(west, "west-a");
+      ingress.awaitReady(JvmMesh.START_LIMIT);
+      int port = ingress.uri("/").getPort();
+      Path config =
+          Files.writeString(
+              folder.resolve("east.conf"),
+              """
+              include classpath("it.conf")
+              actormesh.services.probe.routes = [{ to = cluster/west, fallback = none }]
+              actormesh.remote-clusters.west {
+                addresses = ["west.test:PORT"], authority-file = "FOLDER/ca.pem"
+                certificate-file = "FOLDER/east.pem", key-file = "FOLDER/east.key"
+              }
+              """
+                  .replace("PORT", Integer.toString(port))
+                  .replace("FOLDER", folder.toString()));
+      try (ServerSocket oldAddress =
+          new ServerSocket(port, 50, InetAddress.getByName("127.0.0.2"))) {
+        JvmNode caller =
+            east.node("caller")
+                .jvm(
+                    "-Dconfig.file=" + config,
+                    "-Djdk.net.hosts.file=" + hosts,
+                    "-Dsun.net.inetaddr.ttl=1")
+                .launch();
+        caller.awaitReady(JvmMesh.START_LIMIT);
+        oldAddress.setSoTimeout((int) TIMEOUT.toMillis());
+        oldAddress.accept().close();
+
+        Files.writeString(hosts, "127.0.0.1 west.test\n");
+
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(
+                () ->
+                    assertThat(Http.post(caller.uri("/probe/look"), "{\"millis\":0}").body())
+                        .contains("west-a"));
+      }
+    }
+  }
+
+  /** Creates the certificates of both clusters and the configuration of west. */
+  private void prepareWest(String serverName) throws IOException, InterruptedException {
+    OpenSsl certificates = OpenSsl.in(folder);
+    certificates.authority("ca");
+    certificates.signed("ca", "east", "/CN=east", "extendedKeyUsage=clientAuth");
+    certificates.signed("ca", "west", "/CN=west", "subjectAltName=" + serverName);
+    Files.writeString(
+        folder.resolve("west.conf"),
+        "include classpath(\"it.conf\")\nactormesh.remote-clusters.east.exports = [probe]");
   }
 
   private JvmNode exporting(JvmMesh mesh, String name) {
