@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -69,8 +70,7 @@ public record RequestHead(
   }
 
   public static String newId(RandomGenerator random) {
-    String digits = Long.toHexString(random.nextLong());
-    return "0".repeat(16 - digits.length()) + digits;
+    return HexFormat.of().toHexDigits(random.nextLong());
   }
 
   /**
