@@ -19,6 +19,10 @@ public final class Latencies {
     size = 0;
   }
 
+  public double meanMillis() {
+    return Arrays.stream(nanos, 0, size).average().orElseThrow() / VirtualTime.MILLI;
+  }
+
   /** Returns the latency at the given quantile (0 to 1), in milliseconds. */
   public double quantileMillis(double quantile) {
     long[] sorted = Arrays.copyOf(nanos, size);

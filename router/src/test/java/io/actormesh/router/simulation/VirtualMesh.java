@@ -25,7 +25,7 @@ public final class VirtualMesh {
 
   private static final int SLOTS = 4;
 
-  private final VirtualTime time = new VirtualTime(42);
+  private final VirtualTime time;
   private final Latencies latencies = new Latencies();
   private final BalanceSettings settings;
   private final List<VirtualServer> servers;
@@ -44,10 +44,30 @@ public final class VirtualMesh {
   }
 
   private VirtualMesh(BalanceSettings settings, List<Integer> weights, List<String> zones) {
+    this(settings, 42, weights, zones, weights.stream().map(weight -> weight * SLOTS).toList());
+  }
+
+  private VirtualMesh(
+      BalanceSettings settings,
+      long seed,
+      List<Integer> weights,
+      List<String> zones,
+      List<Integer> slots) {
+    this.time = new VirtualTime(seed);
     this.settings = settings;
     this.weights = weights;
     this.zones = zones;
-    this.servers = weights.stream().map(weight -> new VirtualServer(time, weight * SLOTS)).toList();
+    this.servers = slots.stream().map(count -> new VirtualServer(time, count)).toList();
+  }
+
+  /**
+   * Creates a mesh with one server for each of the given slot counts. All servers have weight 1, so
+   * the callers do not know their capacities.
+   */
+  public static VirtualMesh withSlots(BalanceSettings settings, long seed, List<Integer> slots) {
+    int size = slots.size();
+    return new VirtualMesh(
+        settings, seed, Collections.nCopies(size, 1), Collections.nCopies(size, ""), slots);
   }
 
   /** Creates a mesh with one server of weight 1 for each of the given zone names. */
