@@ -11,10 +11,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param peers the number of peers in each zone, including the calling node. A peer is a node that
  *     hosts the same services as the calling node and is therefore assumed to make a similar number
  *     of calls. Nodes without a zone are not counted
+ * @param ring the peers in the zone of the calling node, among which endpoints are divided into
+ *     subsets
  * @hidden
  */
 @ApiStatus.Internal
-public record CallerLocality(String zone, Map<String, String> labels, Map<String, Integer> peers) {
+public record CallerLocality(
+    String zone, Map<String, String> labels, Map<String, Integer> peers, CallerRing ring) {
 
   /** A caller whose location is unknown. */
   public static final CallerLocality UNKNOWN = new CallerLocality("", Map.of(), Map.of());
@@ -22,6 +25,11 @@ public record CallerLocality(String zone, Map<String, String> labels, Map<String
   public CallerLocality {
     labels = Map.copyOf(labels);
     peers = Map.copyOf(peers);
+  }
+
+  /** Creates the locality of a caller that does not use subsets. */
+  public CallerLocality(String zone, Map<String, String> labels, Map<String, Integer> peers) {
+    this(zone, labels, peers, CallerRing.UNKNOWN);
   }
 
   /** Returns the fraction of callers that are in the given zone, from 0 to 1. */

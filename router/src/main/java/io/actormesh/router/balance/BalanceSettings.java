@@ -15,6 +15,8 @@ import java.util.Optional;
  *     before calls for its keys overflow to other endpoints; greater than 100
  * @param slowStart the settings for ramping up traffic to endpoints that have just become ready
  * @param locality the settings for preferring nearby endpoints
+ * @param subsetSize the minimum number of nodes among which a caller balances the calls to a
+ *     service that has more than twice as many nodes, or 0 to disable subsetting
  */
 public record BalanceSettings(
     String algorithm,
@@ -22,7 +24,10 @@ public record BalanceSettings(
     Optional<CallAttribute> key,
     int hashBalanceFactor,
     SlowStartSettings slowStart,
-    LocalitySettings locality) {
+    LocalitySettings locality,
+    int subsetSize) {
+
+  private static final int DEFAULT_SUBSET_SIZE = 12;
 
   /** The default settings. */
   public static final BalanceSettings DEFAULTS =
@@ -34,8 +39,26 @@ public record BalanceSettings(
           SlowStartSettings.DEFAULTS,
           LocalitySettings.DEFAULTS);
 
+  /** Creates settings with the default subset size. */
+  public BalanceSettings(
+      String algorithm,
+      int choices,
+      Optional<CallAttribute> key,
+      int hashBalanceFactor,
+      SlowStartSettings slowStart,
+      LocalitySettings locality) {
+    this(algorithm, choices, key, hashBalanceFactor, slowStart, locality, DEFAULT_SUBSET_SIZE);
+  }
+
+  /** Returns a copy of these settings with the given subset size. */
+  public BalanceSettings withSubsetSize(int size) {
+    return new BalanceSettings(
+        algorithm, choices, key, hashBalanceFactor, slowStart, locality, size);
+  }
+
   /** Returns a copy of these settings with the given balancer. */
   public BalanceSettings withAlgorithm(String name) {
-    return new BalanceSettings(name, choices, key, hashBalanceFactor, slowStart, locality);
+    return new BalanceSettings(
+        name, choices, key, hashBalanceFactor, slowStart, locality, subsetSize);
   }
 }

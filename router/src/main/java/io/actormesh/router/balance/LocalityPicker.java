@@ -2,6 +2,7 @@ package io.actormesh.router.balance;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,12 @@ final class LocalityPicker implements Picker {
   @Override
   public double score(Endpoint endpoint, RoutedCall call) {
     return globalPicker.score(endpoint, call);
+  }
+
+  @Override
+  public boolean isOutsideSubset(Endpoint endpoint, RoutedCall call) {
+    return Arrays.stream(localityPickers)
+        .anyMatch(picker -> picker.isOutsideSubset(endpoint, call));
   }
 
   private static boolean isSelectable(Optional<Endpoint> picked) {

@@ -34,6 +34,14 @@ public interface Picker {
     return true;
   }
 
+  /**
+   * Returns whether the endpoint is one of this picker's endpoints but is outside the caller's
+   * current subset.
+   */
+  default boolean isOutsideSubset(Endpoint endpoint, RoutedCall call) {
+    return false;
+  }
+
   /** Returns whether the call could be routed to the endpoint, including through a fallback. */
   default boolean canReach(Endpoint endpoint, RoutedCall call) {
     return true;

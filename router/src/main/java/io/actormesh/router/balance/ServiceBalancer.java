@@ -13,8 +13,8 @@ import java.util.random.RandomGenerator;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The load balancer of a service, which combines a balancing algorithm with locality, slow start
- * and fallback.
+ * The load balancer of a service, which combines a balancing algorithm with locality, subsetting,
+ * slow start and fallback.
  *
  * @hidden
  */
@@ -28,6 +28,7 @@ public final class ServiceBalancer {
   private final Balancer algorithm;
   private final Function<String, Optional<Predicate<Endpoint>>> groups;
   private final RandomGenerator random;
+  private final Subsetting subsetting;
 
   ServiceBalancer(
       BalanceSettings settings,
@@ -38,6 +39,7 @@ public final class ServiceBalancer {
     this.algorithm = algorithm;
     this.groups = groups;
     this.random = random;
+    this.subsetting = new Subsetting(settings, this::candidates, this::picker);
   }
 
   /**
@@ -48,7 +50,7 @@ public final class ServiceBalancer {
     if (endpoints.endpoints().isEmpty()) {
       return EMPTY_PICKER;
     }
-    Picker globalPicker = picker(candidates(endpoints));
+    Picker globalPicker = subsetting.newPicker(endpoints);
     List<EndpointSet> localities = localities(endpoints);
     return localities.size() < 2 ? globalPicker : newLocalityPicker(localities, globalPicker);
   }
@@ -61,6 +63,11 @@ public final class ServiceBalancer {
         + (scoreDescription.isEmpty() ? "" : ", score = " + scoreDescription);
   }
 
+  /** Returns why this node has widened its subsets, or an empty string if it has not. */
+  public String wideningReason(long nowNanos) {
+    return subsetting.wideningReason(nowNanos);
+  }
+
   /** Records the result of an attempt. See {@link Balancer#onAttemptCompleted}. */
   public void onAttemptCompleted(
       Endpoint endpoint,
@@ -69,6 +76,7 @@ public final class ServiceBalancer {
       long retryAfterNanos,
       long nowNanos) {
     algorithm.onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, nowNanos);
+    subsetting.onAttemptCompleted(result, latencyNanos);
   }
 
   private List<EndpointSet> localities(EndpointSet endpoints) {
@@ -88,7 +96,7 @@ public final class ServiceBalancer {
     List<LocalityLoad> loads = new ArrayList<>();
     for (EndpointSet localityEndpoints : localities) {
       CandidateEndpoints candidates = candidates(localityEndpoints);
-      Picker picker = picker(candidates);
+      Picker picker = subsetting.newPicker(localityEndpoints);
       pickers.add(picker);
       loads.add(new LocalityLoad(candidates, picker));
     }

@@ -232,6 +232,9 @@ public final class ServiceRoute {
     Optional<Endpoint> picked = bound.isPresent() ? bound : withFailover(current, local, call);
     String rule = current.picker().rule(call);
     String decidingFactor = rule.isEmpty() ? current.balancing().description() : rule;
+    decidingFactor +=
+        ExplanationParts.describeSubset(
+            current.endpoints(), current.picker(), current.balancing(), call);
     if (!picked.equals(local)) {
       decidingFactor = "no local endpoint is usable, so the call fails over (failover.clusters)";
     }
@@ -241,32 +244,8 @@ public final class ServiceRoute {
         rule,
         outlierDetector.isInPanicMode(call.nowNanos()),
         Stream.concat(current.endpoints().endpoints().stream(), remoteEndpoints(call).stream())
-            .map(endpoint -> candidate(endpoint, call, current.picker()))
+            .map(endpoint -> ExplanationParts.candidate(endpoint, call, current.picker(), picked))
             .toList());
-  }
-
-  private static Explanation.Candidate candidate(
-      Endpoint endpoint, RoutedCall call, Picker picker) {
-    return new Explanation.Candidate(
-        endpoint.label(),
-        endpoint.info().zone(),
-        endpoint.info().version(),
-        endpoint.info().weight(),
-        exclusion(endpoint, call, picker),
-        endpoint.isRemoteCluster() ? Double.NaN : picker.score(endpoint, call),
-        endpoint.load().calls(call.nowNanos()));
-  }
-
-  private static String exclusion(Endpoint endpoint, RoutedCall call, Picker picker) {
-    if (!endpoint.selectable()) {
-      return endpoint.exclusion();
-    }
-    if (call.tried(endpoint)) {
-      return "already tried";
-    }
-    return endpoint.isRemoteCluster() || picker.admits(endpoint, call)
-        ? ""
-        : "excluded by a routing rule";
   }
 
   /** Ejects the endpoints that a quorum of calling nodes has reported as failing. */

@@ -101,6 +101,12 @@ final class CompiledRule {
         .matches(endpoint.info());
   }
 
+  boolean isOutsideSubset(Endpoint endpoint, RoutedCall call) {
+    return groups[split.choose(splitKey(call), excludedGroups(call))]
+        .picker()
+        .isOutsideSubset(endpoint, call);
+  }
+
   boolean reaches(Endpoint endpoint, RoutedCall call) {
     if (fallback == TrafficRule.Fallback.ANY) {
       return true;

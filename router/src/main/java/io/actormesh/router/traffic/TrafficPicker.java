@@ -124,6 +124,14 @@ public final class TrafficPicker implements Picker {
   }
 
   @Override
+  public boolean isOutsideSubset(Endpoint endpoint, RoutedCall call) {
+    CompiledRule matched = findRule(call);
+    return matched == null
+        ? defaultPicker.isOutsideSubset(endpoint, call)
+        : matched.isOutsideSubset(endpoint, call);
+  }
+
+  @Override
   public boolean canReach(Endpoint endpoint, RoutedCall call) {
     CompiledRule matched = findRule(call);
     return matched == null || matched.reaches(endpoint, call);

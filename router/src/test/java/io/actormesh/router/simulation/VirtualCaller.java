@@ -8,6 +8,7 @@ import io.actormesh.router.balance.Picker;
 import io.actormesh.router.balance.ServiceBalancer;
 import io.actormesh.router.simulation.VirtualServer.Report;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -24,6 +25,7 @@ final class VirtualCaller {
   private final Latencies latencies;
   private final Picker picker;
   private final String zone;
+  private final BitSet calledServers = new BitSet();
   private long attempts;
   private long crossZoneAttempts;
 
@@ -39,6 +41,13 @@ final class VirtualCaller {
     this.latencies = latencies;
     this.zone = endpoints.callerLocality().zone();
     this.picker = balancer.newPicker(endpoints);
+  }
+
+  /** Returns the number of different servers that were called since the previous invocation. */
+  int takeCalledServerCount() {
+    int count = calledServers.cardinality();
+    calledServers.clear();
+    return count;
   }
 
   long attempts() {
@@ -89,6 +98,7 @@ final class VirtualCaller {
       Endpoint endpoint = picker.pick(this).orElseThrow();
       endpoint.load().begin();
       attempts++;
+      calledServers.set(endpoint.id().instance());
       crossZoneAttempts += endpoint.info().zone().equals(zone) ? 0 : 1;
       servers
           .get(endpoint.id().instance())

@@ -151,7 +151,7 @@ public final class VirtualMesh {
     return Optional.of(endpoint -> name.equals("zone:" + endpoint.info().zone()));
   }
 
-  private VirtualCaller addCaller(CallerLocality locality) {
+  VirtualCaller addCaller(CallerLocality locality) {
     List<Endpoint> endpoints =
         IntStream.range(0, servers.size())
             .mapToObj(

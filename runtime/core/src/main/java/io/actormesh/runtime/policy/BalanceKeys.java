@@ -64,12 +64,16 @@ final class BalanceKeys {
   static final PolicyKey<ServicePolicy, Integer> MIN_ENDPOINTS =
       number("balance.locality.min-endpoints", p -> p.balance().locality().minEndpoints(), 100_000);
 
+  static final PolicyKey<ServicePolicy, Integer> SUBSET_SIZE =
+      number("balance.subset-size", p -> p.balance().subsetSize(), 0, 1_000);
+
   static final List<PolicyKey<ServicePolicy, ?>> ALL =
       List.of(
           ALGORITHM,
           CHOICES,
           KEY,
           HASH_BALANCE_FACTOR,
+          SUBSET_SIZE,
           WINDOW,
           AGGRESSION,
           MIN_SHARE,
@@ -96,6 +100,7 @@ final class BalanceKeys {
         layer.get(KEY),
         layer.get(HASH_BALANCE_FACTOR),
         new SlowStartSettings(layer.get(WINDOW), layer.get(AGGRESSION), layer.get(MIN_SHARE)),
-        new LocalitySettings(layer.get(LOCALITY), layer.get(ORDER), layer.get(MIN_ENDPOINTS)));
+        new LocalitySettings(layer.get(LOCALITY), layer.get(ORDER), layer.get(MIN_ENDPOINTS)),
+        layer.get(SUBSET_SIZE));
   }
 }
