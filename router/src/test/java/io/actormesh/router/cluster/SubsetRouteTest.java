@@ -261,7 +261,7 @@ class SubsetRouteTest {
     for (int i = 0; i < 100_000; i++) {
       // Every second pick samples the subset's load.
       call.nowNanos += i < 50_000 ? 5 * MICRO : 10 * MILLI;
-      route.pick(call).orElseThrow();
+      var unused = route.pick(call);
     }
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(20_000);

@@ -67,7 +67,7 @@ class SubsettingTest {
       BalanceSettings settings = BalanceSettings.DEFAULTS.withSubsetSize(12 * i);
       VirtualMesh mesh = VirtualMesh.withSlots(settings, 1, Collections.nCopies(SERVERS, 1));
       IntStream.range(0, SERVERS)
-          .forEach(n -> mesh.server(n).withMeanLatency(serviceMicros * MICRO));
+          .forEach(n -> mesh.server(n).withMeanLatency((double) serviceMicros * MICRO));
       assertThat(peakToMean(measure(mesh, start(mesh, 1, 100_000), 1, 2))).isLessThan(1.3);
       p99[i] = p99(mesh);
     }
