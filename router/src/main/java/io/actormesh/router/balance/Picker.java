@@ -26,6 +26,14 @@ public interface Picker {
   Optional<Endpoint> pick(RoutedCall call);
 
   /**
+   * Picks an untried endpoint from the traffic group to which {@code peer} belongs. Unlike {@link
+   * #pick}, this method never falls back to another group.
+   */
+  default Optional<Endpoint> pickInGroupOf(Endpoint peer, RoutedCall call) {
+    return pick(call);
+  }
+
+  /**
    * Returns whether the endpoint belongs to the group that the traffic rules select for the call,
    * ignoring fallback groups. If the rules split traffic at random, the result may differ between
    * invocations.

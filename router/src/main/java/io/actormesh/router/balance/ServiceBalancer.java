@@ -79,6 +79,16 @@ public final class ServiceBalancer {
     subsetting.onAttemptCompleted(result, latencyNanos);
   }
 
+  /**
+   * Records an attempt that was dropped from its queue because a later hedge replied first. Its
+   * latency is unknown, so it counts as a reply that took twice as long as it had waited. Otherwise,
+   * a stalled endpoint would appear fast and idle. The sample never lowers the endpoint's average.
+   */
+  public void onOvertaken(Endpoint endpoint, long waitedNanos, long nowNanos) {
+    long latencyNanos = Math.max(2 * waitedNanos, (long) endpoint.trackRecord().latencyNanos());
+    algorithm.onAttemptCompleted(endpoint, AttemptResult.ANSWERED, latencyNanos, 0, nowNanos);
+  }
+
   private List<EndpointSet> localities(EndpointSet endpoints) {
     LocalitySettings locality = settings.locality();
     return switch (locality.mode()) {

@@ -99,6 +99,21 @@ public final class ServiceRoute {
     return current.singleton() ? unlessSilent(picked) : withFailover(current, picked, call);
   }
 
+  /**
+   * Picks the endpoint for a hedge, or returns empty if there is none. The endpoint is healthy, in
+   * this cluster, and in the same traffic group as the endpoint of the primary attempt.
+   */
+  public Optional<Endpoint> pickHedge(RoutedCall call, Endpoint primary) {
+    return stateful || isInPanicMode(call.nowNanos())
+        ? Optional.empty()
+        : snapshot.picker().pickInGroupOf(primary, call).filter(Endpoint::selectable);
+  }
+
+  /** Records an attempt that was dropped from its queue because a later hedge replied first. */
+  public void onOvertaken(Endpoint endpoint, long waitedNanos, long nowNanos) {
+    snapshot.balancing().onOvertaken(endpoint, waitedNanos, nowNanos);
+  }
+
   /** Replaces a pick that is empty or not selectable with an endpoint of a failover cluster. */
   private Optional<Endpoint> withFailover(
       Snapshot current, Optional<Endpoint> picked, RoutedCall call) {

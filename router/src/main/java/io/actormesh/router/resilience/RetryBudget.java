@@ -18,6 +18,9 @@ import org.jetbrains.annotations.ApiStatus;
  * replies, the budget shrinks to {@code perSecond} within 10 seconds when a service stops
  * responding.
  *
+ * <p>Hedges are charged to the same budget, but only while more than half of it is left, so that
+ * they cannot prevent retries.
+ *
  * @hidden
  */
 @ApiStatus.Internal
@@ -28,6 +31,7 @@ public final class RetryBudget {
 
   private final LongAdder replies = new LongAdder();
   private final AtomicLong retries = new AtomicLong();
+  private final LongAdder grants = new LongAdder();
   private final LongAdder refusals = new LongAdder();
   private final AtomicReference<History> history;
 
@@ -49,8 +53,22 @@ public final class RetryBudget {
   /** Withdraws one retry from the budget. Returns false if the budget is exhausted. */
   public boolean tryWithdraw(BudgetSettings settings, long nowNanos) {
     History previous = advance(nowNanos);
-    long allowed =
-        settings.maxRetries(replies.sum() - previous.repliesBeforeWindow(), WINDOW_SECONDS);
+    boolean granted = tryWithdraw(previous, allowed(settings, previous));
+    (granted ? grants : refusals).increment();
+    return granted;
+  }
+
+  /** Withdraws one hedge from the budget. Returns false if half of the budget has been used. */
+  public boolean tryWithdrawHedge(BudgetSettings settings, long nowNanos) {
+    History previous = advance(nowNanos);
+    return tryWithdraw(previous, allowed(settings, previous) / 2);
+  }
+
+  private long allowed(BudgetSettings settings, History previous) {
+    return settings.maxRetries(replies.sum() - previous.repliesBeforeWindow(), WINDOW_SECONDS);
+  }
+
+  private boolean tryWithdraw(History previous, long allowed) {
     long taken = retries.get();
     while (taken - previous.retriesBeforeWindow() < allowed) {
       if (retries.compareAndSet(taken, taken + 1)) {
@@ -58,21 +76,28 @@ public final class RetryBudget {
       }
       taken = retries.get();
     }
-    refusals.increment();
     return false;
   }
 
   /** Returns the number of retries that are currently available. */
   public long available(BudgetSettings settings, long nowNanos) {
     History previous = advance(nowNanos);
-    long allowed =
-        settings.maxRetries(replies.sum() - previous.repliesBeforeWindow(), WINDOW_SECONDS);
+    return remaining(previous, allowed(settings, previous));
+  }
+
+  /** Returns the number of hedges that are currently available. */
+  public long availableForHedges(BudgetSettings settings, long nowNanos) {
+    History previous = advance(nowNanos);
+    return remaining(previous, allowed(settings, previous) / 2);
+  }
+
+  private long remaining(History previous, long allowed) {
     return Math.max(0, allowed - (retries.get() - previous.retriesBeforeWindow()));
   }
 
-  /** Returns the total number of granted retries. */
+  /** Returns the total number of granted retries, excluding hedges. */
   public long retries() {
-    return retries.get();
+    return grants.sum();
   }
 
   /** Returns the total number of denied retries. */

@@ -95,6 +95,20 @@ final class CompiledRule {
     return selectable || lastResort.isEmpty() ? picked : lastResort;
   }
 
+  /** Picks from the first group, in the call's order of preference, that contains the peer. */
+  Optional<Endpoint> pickInGroupOf(Endpoint peer, RoutedCall call) {
+    long value = splitKey(call);
+    long triedGroups = remoteGroups;
+    while (Long.bitCount(triedGroups) < groups.length) {
+      int next = split.choose(value, triedGroups);
+      if (groups[next].selector().matches(peer.info())) {
+        return groups[next].picker().pick(call);
+      }
+      triedGroups |= 1L << next;
+    }
+    return fallback == TrafficRule.Fallback.ANY ? defaultPicker.pick(call) : Optional.empty();
+  }
+
   boolean admits(Endpoint endpoint, RoutedCall call) {
     return groups[split.choose(splitKey(call), excludedGroups(call))]
         .selector()

@@ -118,6 +118,12 @@ public final class TrafficPicker implements Picker {
   }
 
   @Override
+  public Optional<Endpoint> pickInGroupOf(Endpoint peer, RoutedCall call) {
+    CompiledRule matched = findRule(call);
+    return matched == null ? defaultPicker.pick(call) : matched.pickInGroupOf(peer, call);
+  }
+
+  @Override
   public boolean admits(Endpoint endpoint, RoutedCall call) {
     CompiledRule matched = findRule(call);
     return matched == null || matched.admits(endpoint, call);

@@ -82,6 +82,7 @@ final class ExplainCommand implements Callable<Integer> {
     printField("Reason", response, "because");
     printField("Rule", response, "rule");
     printField("Retries", response, "retries");
+    printField("Hedging", response, "hedging");
     printField("Deadline", response, "deadline");
     if (response.path("panic").asBoolean()) {
       context.println(

@@ -903,6 +903,7 @@ components:
           items: {type: object}
           description: All endpoints, each with its score or the reason for its exclusion.
         retries: {type: string, description: The retry behavior if the call fails.}
+        hedging: {type: string, description: "The hedging behavior if the call is slow, or an empty string if hedge-after is off."}
         deadline: {type: string, description: The deadline that would apply to the call.}
       required: [service, operation, picked, because, rule, panic, candidates, retries, deadline]
     Keys:

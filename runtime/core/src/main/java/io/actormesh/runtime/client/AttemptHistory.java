@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.failure.FailureCode;
+import java.time.Duration;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.Failover;
 import io.actormesh.runtime.failure.Attempt;
@@ -11,8 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of one call: their number, and the endpoint and cause of each failure. Attempts run
- * sequentially, so there is only one writer at a time.
+ * The attempts of one call: their number, and the endpoint and cause of each failure. There is only
+ * one writer at a time: retries run sequentially, and {@code HedgeRace} serializes hedges.
  *
  * @hidden
  */
@@ -69,18 +71,46 @@ public final class AttemptHistory {
   }
 
   /** Records a failed attempt, so that subsequent attempts prefer other endpoints. */
-  public void recordFailure(Endpoint endpoint, Attempt attempt, AttemptFailure failure) {
+  public void recordFailure(CallAttempt<?> attempt, AttemptFailure failure, long nowNanos) {
     lastFailure = failure;
     backedOff = false;
     if (failure.evidence() == Failover.Evidence.LEAVING) {
       reroutedAttempts++;
     }
-    if (failed.isEmpty()) {
-      tried = new ArrayList<>(2);
-      failed = new ArrayList<>(2);
+    addTried(attempt.endpoint(), failure.evidence().isTransient());
+    addFailed(attempt, failure.code(), failure.started(), nowNanos);
+  }
+
+  /** Records a hedge that is still in flight when its call fails. */
+  void recordAbandoned(CallAttempt<?> hedge, long nowNanos) {
+    addFailed(hedge, FailureCode.CANCELLED, Started.MAYBE, nowNanos);
+  }
+
+  /** Excludes the endpoint of an attempt in flight from the next pick. */
+  void markTried(Endpoint endpoint) {
+    if (!tried(endpoint)) {
+      addTried(endpoint, true);
     }
-    tried.add(new TriedEndpoint(endpoint, failure.evidence().isTransient()));
-    failed.add(attempt);
+  }
+
+  private void addTried(Endpoint endpoint, boolean transientFailure) {
+    if (tried.isEmpty()) {
+      tried = new ArrayList<>(2);
+    }
+    tried.add(new TriedEndpoint(endpoint, transientFailure));
+  }
+
+  private void addFailed(CallAttempt<?> attempt, FailureCode code, Started started, long nowNanos) {
+    Duration elapsed = Duration.ofNanos(nowNanos - attempt.startedNanos());
+    // The list is copied, because a thread that completes the call may be reading it.
+    List<Attempt> extended = new ArrayList<>(failed);
+    extended.add(new Attempt(attempt.endpoint().label(), elapsed, code, started));
+    failed = List.copyOf(extended);
+  }
+
+  /** Returns whether {@code max-attempts} allows another attempt. */
+  boolean hasAttemptsLeft(OperationPolicy policy) {
+    return attempts - reroutedAttempts < policy.maxAttempts();
   }
 
   /** Decides whether to fail, reroute or retry the call after a failed attempt. */
@@ -112,7 +142,7 @@ public final class AttemptHistory {
     return backedOff;
   }
 
-  /** Returns whether an attempt has failed on the given endpoint. */
+  /** Returns whether an attempt has failed or has been hedged on the given endpoint. */
   boolean tried(Endpoint endpoint) {
     for (TriedEndpoint entry : tried) {
       if (entry.endpoint().id().equals(endpoint.id())) {

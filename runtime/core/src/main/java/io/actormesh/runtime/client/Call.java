@@ -130,8 +130,11 @@ public final class Call<C> implements LimitedCall, Work {
   /** The time at which the endpoint of the latest attempt was picked. */
   private long pickNanos;
 
-  /** The most recent attempt, or null if no attempt has started. */
+  /** The most recent attempt or the attempt that decided a hedged call, or null if there is none. */
   public volatile @Nullable CallAttempt<C> current;
+
+  /** The latest group of concurrent attempts, or null if the call cannot be hedged. */
+  volatile @Nullable HedgeRace<C> race;
 
   private volatile @Nullable Outcome outcome;
   private @Nullable ByteBuf payload;
@@ -460,6 +463,10 @@ public final class Call<C> implements LimitedCall, Work {
     }
     if (argument != null) {
       argument.onCallCompleted(result.failure() == null);
+    }
+    HedgeRace<C> attempts = race;
+    if (attempts != null) {
+      attempts.cancelLosers();
     }
     path.leave(this);
     completionListener.onCompleted(this, result);

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client;
 
+import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE_CANCELED;
+import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE;
 import static io.actormesh.runtime.tracing.SpanAttributes.QUEUED;
 import static io.actormesh.runtime.tracing.SpanAttributes.SERVED;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
@@ -66,6 +68,9 @@ public final class CallAttempt<C> extends OutboundCall {
   /** The HTTP exchange, if this attempt has been sent to an external service. */
   volatile @Nullable ExternalAttempt external;
 
+  /** The concurrent attempts that this attempt competes with, or null if it cannot be hedged. */
+  @Nullable HedgeRace<C> race;
+
   public CallAttempt(Call<C> call, Endpoint endpoint, Link link, Ticker ticker) {
     this.call = call;
     this.endpoint = endpoint;
@@ -104,6 +109,26 @@ public final class CallAttempt<C> extends OutboundCall {
     }
     call.current = this;
     return true;
+  }
+
+  /** Starts this attempt as a hedge; see {@link #start}. */
+  boolean startAsHedge(HedgeRace<C> attempts) {
+    race = attempts;
+    boolean started = start();
+    if (span != null) {
+      span.set(HEDGE, true);
+    }
+    return started;
+  }
+
+  /** Sends this attempt, which must have been started. */
+  public void send() {
+    link.send(this);
+    if (call.isCompleted()) {
+      // The call was canceled while it was being sent, and the canceling thread may have missed
+      // this attempt.
+      recall();
+    }
   }
 
   /** Requests that the serving node cancel this attempt if it has not started yet. */
@@ -332,7 +357,9 @@ public final class CallAttempt<C> extends OutboundCall {
 
   void fail(AttemptFailure failure) {
     recordResult(failure, 0);
-    call.attemptFailed(this, failure);
+    if (race == null || !race.absorbFailure(this, failure)) {
+ call.attemptFailed(this, failure);
+ }
   }
 
   void recordResult(@Nullable AttemptFailure failure, int replyBytes) {
@@ -356,9 +383,20 @@ public final class CallAttempt<C> extends OutboundCall {
     if (call.bytes != null) {
       call.bytes.charge(requestBytes + replyBytes);
     }
+    if (race != null && race.recordResult(this, failure, now)) {
+      recordCanceledLoser();
+      return;
+    }
     edge.recordEnd(code, latencyNanos, requestBytes, replyBytes);
     if (span != null) {
       endSpan(span, failure);
+    }
+  }
+
+  private void recordCanceledLoser() {
+    edge.recordWithdrawn();
+    if (span != null) {
+      endSpan(span.set(HEDGE_CANCELED, true), null);
     }
   }
 

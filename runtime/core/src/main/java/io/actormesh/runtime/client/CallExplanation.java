@@ -15,9 +15,16 @@ import java.util.Map;
  * @param route the routing decision, including the candidate endpoints
  * @param retries a human-readable description of how the call would be retried after a failure
  * @param deadline the maximum duration of the call according to the policy
+ * @param hedging a human-readable description of how the call would be hedged, or an empty string
+ *     if the policy does not enable hedging
  */
 public record CallExplanation(
-    String service, String operation, Explanation route, String retries, Duration deadline) {
+    String service, String operation, Explanation route, String retries, Duration deadline, String hedging) {
+
+  /** Creates the explanation of a call without hedging. */
+  public CallExplanation(String service, String operation, Explanation route, String retries, Duration deadline) {
+    this(service, operation, route, retries, deadline, "");
+  }
 
   /**
    * Creates an explanation from a routing decision and the operation's policy.
@@ -42,6 +49,10 @@ public record CallExplanation(
                     : " However, the retry budget is exhausted, so the call would currently not be"
                         + " retried after a rejection or failure.");
     return new CallExplanation(service, operation, route, retryDescription, policy.deadline());
+  }
+
+  CallExplanation withHedging(String description) {
+    return new CallExplanation(service, operation, route, retries, deadline, description);
   }
 
   private static String describeRetriesAfterStart(OperationPolicy policy) {
@@ -69,6 +80,7 @@ public record CallExplanation(
     map.put("panic", route.panic());
     map.put("candidates", candidates(route.candidates()));
     map.put("retries", retries);
+    map.put("hedging", hedging);
     map.put("deadline", deadline.toMillis() + " ms");
     return map;
   }

@@ -42,6 +42,7 @@ public record ClientEnvironment(
    * @param timer the scheduler for delayed tasks, which must be short and must not block
    * @param faults whether fault injection is enabled
    * @param groups a fast test of whether this node belongs to the named group of a traffic rule
+   * @param hedgeTimer the scheduler for hedge delays
    */
   public record Node(
       String name,
@@ -49,7 +50,18 @@ public record ClientEnvironment(
       RandomGenerator random,
       BiConsumer<Duration, Runnable> timer,
       boolean faults,
-      Predicate<String> groups) {}
+      Predicate<String> groups,
+      HedgeTimer hedgeTimer) {
+
+    /** Creates a node that also uses {@code timer} for hedge delays. */
+    public Node(String name, Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer, boolean faults, Predicate<String> groups) {
+      this(name, ticker, random, timer, faults, groups,
+          (delayNanos, task) -> {
+            timer.accept(Duration.ofNanos(delayNanos), task);
+            return null;
+          });
+    }
+  }
 
   /**
    * The dependencies for routing and limiting calls.

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
@@ -118,6 +119,7 @@ public final class Clients implements AutoCloseable {
   }
 
   private <C> RoutedClient<C> newClient(ServiceContract<C> contract) {
+    environment.routing().policies().registerClient(contract);
     PublishedPolicy policy = environment.routing().policies().of(contract.name());
     PayloadCodec codec = environment.encoding().codecs().apply(policy.current().codec());
     Map<Operation<C>, OperationTarget<C>> targets = new HashMap<>();
@@ -217,10 +219,26 @@ public final class Clients implements AutoCloseable {
   /** Returns the number of retries remaining in this node's retry budget for the service. */
   public long retriesLeft(String service) {
     long now = environment.node().ticker().nowNanos();
+    return retryBudget(service, now).available(budgetSettings(service), now);
+  }
+
+  /** Returns the number of hedges that this node's retry budget for the service allows. */
+  public long hedgesLeft(String service) {
+    long now = environment.node().ticker().nowNanos();
+    return retryBudget(service, now).availableForHedges(budgetSettings(service), now);
+  }
+
+  private RetryBudget retryBudget(String service, long now) {
     ServiceBulkhead bulkhead = bulkheads.get(service);
-    RetryBudget retries = bulkhead == null ? new RetryBudget(now) : bulkhead.retries();
-    return retries.available(
-        environment.routing().policies().of(service).current().retryBudget(), now);
+    return bulkhead == null ? new RetryBudget(now) : bulkhead.retries();
+  }
+
+  private BudgetSettings budgetSettings(String service) {
+    return environment.routing().policies().of(service).current().retryBudget();
+  }
+
+  public Hedging hedging() {
+    return path.hedging();
   }
 
   /**

@@ -129,7 +129,7 @@ public final class ExternalCalls {
     OperationPolicy policy = service.operation(operation);
     return idempotent && !policy.idempotent()
         ? new OperationPolicy(
-            policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry())
+            policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry(), policy.hedgePercentile())
         : policy;
   }
 

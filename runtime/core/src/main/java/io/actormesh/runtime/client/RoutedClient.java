@@ -98,12 +98,14 @@ final class RoutedClient<C> implements ServiceClient<C> {
     Call<C> call =
         callFactory.call(path, operation, message, defaults, options, (completed, outcome) -> {});
     call.preparePick(call.startedNanos);
-    return CallExplanation.of(
+    CallExplanation explanation = CallExplanation.of(
         contract().name(),
         operation.name(),
         call.target.route().explain(call),
         call.policy,
         call.target.retries().available(call.service.retryBudget(), call.startedNanos));
+    long hedgesLeft = call.target.retries().availableForHedges(call.service.retryBudget(), call.startedNanos);
+    return path.hedging().explain(explanation, call.policy, HedgeExclusion.of(call), hedgesLeft);
   }
 
   @Override

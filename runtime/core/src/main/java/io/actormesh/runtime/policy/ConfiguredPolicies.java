@@ -1,5 +1,6 @@
 package io.actormesh.runtime.policy;
 
+import io.actormesh.runtime.contract.ServiceContract;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
@@ -155,6 +156,22 @@ public final class ConfiguredPolicies implements Policies {
   }
 
   /**
+   * {@inheritDoc}
+   *
+   * @hidden
+   */
+  @Override
+  @ApiStatus.Internal
+  public void registerClient(ServiceContract<?> contract) {
+    List<OperationDefaults> operations = OperationDefaults.of(contract);
+    synchronized (this) {
+      if (entry(contract.name()).registerClient(operations, config)) {
+        onPolicyChanged(contract.name());
+      }
+    }
+  }
+
+  /**
    * Declares the routes through which this node's ingress exposes a service. Must be called before
    * {@link #register}, which reports rules that refer to other routes.
    *
@@ -179,6 +196,7 @@ public final class ConfiguredPolicies implements Policies {
     Findings findings = new Findings();
     PolicyCheck.check(policy, config.groups(), findings);
     findings.addAll(ClusterRules.unknownClusters(policy, config.clusters()));
+    findings.addAll(entry(service).hedgeFindings(policy, stateful.test(service)));
     if (faultsForbidden && !policy.traffic().faults().isEmpty()) {
       findings.add(
           PolicyConfig.faultError("actormesh.services." + service + "." + FaultRules.KEY, ""));
@@ -311,6 +329,7 @@ public final class ConfiguredPolicies implements Policies {
       findings.addAll(entry.unsafeMirrors(next));
     }
     checkClusterRules(next, findings);
+    checkHedging(next, findings);
     return next;
   }
 
@@ -408,7 +427,7 @@ public final class ConfiguredPolicies implements Policies {
   }
 
   /**
-   * Registers the calls that cannot be sent to another cluster, and checks the current policies
+   * Registers the calls that cannot be sent to another cluster or be hedged, and checks the current policies
    * against them. Later policy changes are checked in the same way.
    *
    * @param statefulServices tests whether a service is keyed, a singleton or external
@@ -421,6 +440,33 @@ public final class ConfiguredPolicies implements Policies {
     stateful = stateful.or(statefulServices);
     localOperations.putAll(operations);
     checkClusterRules(config, findings);
+    checkHedging(config, findings);
+  }
+
+  private void checkHedging(PolicyConfig next, Findings findings) {
+    for (String service : next.services()) {
+      Map<String, OperationDefaults> contract = contractOf(service);
+      ResolvedPolicy resolved = next.resolve(service, contract);
+      findings.addAll(
+          HedgeRules.check(resolved, resolved.policy(), contract, stateful.test(service)));
+    }
+  }
+
+  private Map<String, OperationDefaults> contractOf(String service) {
+    KnownService entry = entries.get(service);
+    return entry == null ? Map.of() : entry.contract();
+  }
+
+  /**
+   * Returns whether an operation has exactly one reply and no streams. Returns true if this node
+   * does not know the operation.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public synchronized boolean isUnary(String service, String operation) {
+    OperationDefaults declared = contractOf(service).get(operation);
+    return declared == null || declared.unary();
   }
 
   private void checkClusterRules(PolicyConfig next, Findings findings) {

@@ -27,6 +27,7 @@ public record ExternalDefaults(Duration deadline, int maxAttempts, int maxInFlig
       """
       idempotent = false
       retry.failures = off
+      hedge-after = off
       routes = [], faults = [], mirror = []
       access { default = auto, rules = [] }
       throttle { quota = [], limits = [], rate = 0, burst = 0, byte-rate = 0 }

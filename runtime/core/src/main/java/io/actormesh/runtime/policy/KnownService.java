@@ -1,5 +1,7 @@
 package io.actormesh.runtime.policy;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,10 @@ final class KnownService {
   private final PublishedPolicy holder;
   private volatile ResolvedPolicy resolved;
   private Map<String, OperationDefaults> contract = Map.of();
+
+  /** The operations of this node's clients, which apply while no contract is registered. */
+  private final Map<String, OperationDefaults> called = new ConcurrentHashMap<>();
+
   private Predicate<String> fields = path -> true;
   private Set<String> routes = Set.of();
 
@@ -68,6 +74,21 @@ final class KnownService {
   }
 
   /**
+   * Applies the defaults of a client's contract, unless a policy was set with {@link
+   * ConfiguredPolicies#publish}.
+   *
+   * @return whether the effective policy has changed
+   */
+  boolean registerClient(List<OperationDefaults> operations, PolicyConfig config) {
+    operations.forEach(operation -> called.putIfAbsent(operation.operation(), operation));
+    if (resolved.policy().equals(holder.current())) {
+      return resolve(config);
+    }
+    resolved = preview(config);
+    return false;
+  }
+
+  /**
    * Resolves the policy from a new configuration. If the result is the same as before, the current
    * policy remains in effect, even if it was set with {@link ConfiguredPolicies#publish}.
    *
@@ -86,8 +107,14 @@ final class KnownService {
   /** Returns the policy that a configuration would produce, without applying it. */
   ResolvedPolicy preview(PolicyConfig config) {
     return externalResolver == null
-        ? config.resolve(resolved.service(), contract)
+        ? config.resolve(resolved.service(), hasContract() ? contract : calledWithValues())
         : externalResolver.apply(config);
+  }
+
+  private Map<String, OperationDefaults> calledWithValues() {
+    Map<String, OperationDefaults> withValues = new TreeMap<>(called);
+    withValues.values().removeIf(operation -> !operation.setsValues());
+    return withValues;
   }
 
   /**
@@ -118,8 +145,18 @@ final class KnownService {
     return hasContract() ? config.unsafeMirrors(resolved.service(), contract) : List.of();
   }
 
+  /** Returns the findings for the {@code hedge-after} settings of a policy to be published. */
+  List<Finding> hedgeFindings(ServicePolicy policy, boolean stateful) {
+    return HedgeRules.check(resolved, policy, contract(), stateful);
+  }
+
+  /** Returns the operations of the registered contract, or else those of the clients. */
+  Map<String, OperationDefaults> contract() {
+    return hasContract() ? contract : called;
+  }
+
   Set<String> idempotentOperations() {
-    return contract.values().stream()
+    return contract().values().stream()
         .filter(OperationDefaults::idempotent)
         .map(OperationDefaults::operation)
         .collect(Collectors.toSet());

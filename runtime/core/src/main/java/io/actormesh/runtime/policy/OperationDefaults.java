@@ -1,5 +1,8 @@
 package io.actormesh.runtime.policy;
 
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.Operation;
+import java.util.List;
 import io.actormesh.runtime.call.Priority;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param deadline the deadline, or empty if the contract does not set one
  * @param priority the priority, or empty if the contract does not set one
  * @param idempotent whether the contract declares the operation idempotent
+ * @param unary whether the operation has exactly one reply and no streams
  * @hidden
  */
 @ApiStatus.Internal
@@ -22,7 +26,30 @@ public record OperationDefaults(
     String operation,
     Optional<Duration> deadline,
     Optional<Priority> priority,
-    boolean idempotent) {
+    boolean idempotent,
+    boolean unary) {
+
+  /** Creates the defaults for an operation that has exactly one reply and no streams. */
+  public OperationDefaults(String service, String operation, Optional<Duration> deadline, Optional<Priority> priority, boolean idempotent) {
+    this(service, operation, deadline, priority, idempotent, true);
+  }
+
+  /** Returns the defaults of each operation of a contract. */
+  public static List<OperationDefaults> of(ServiceContract<?> contract) {
+    return contract.operations().stream()
+        .map(operation -> new OperationDefaults(contract.name(), operation.name(), operation.deadline(), operation.priority(), operation.idempotent(), isUnary(operation)))
+        .toList();
+  }
+
+  /** Returns whether the operation has exactly one reply and no streams. */
+  public static boolean isUnary(Operation<?> operation) {
+    return !operation.oneWay() && !operation.streamsReply() && !operation.streamsArgument();
+  }
+
+  /** Returns whether the contract sets any policy value for the operation. */
+  boolean setsValues() {
+    return idempotent || deadline.isPresent() || priority.isPresent();
+  }
 
   /** Creates the defaults for an operation whose contract sets no values. */
   public static OperationDefaults of(String service, String operation) {

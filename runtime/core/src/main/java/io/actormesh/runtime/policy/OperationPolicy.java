@@ -14,10 +14,20 @@ import java.time.Duration;
  *     retried only if this is set
  * @param maxAttempts the maximum number of attempts per call; 1 disables retries
  * @param retry the retry settings
+ * @param hedgePercentile the latency percentile after which an idempotent call is also sent to
+ *     another endpoint, such as 95; 0 disables hedging
  */
 public record OperationPolicy(
     Duration deadline,
     Priority priority,
     boolean idempotent,
     int maxAttempts,
-    RetrySettings retry) {}
+    RetrySettings retry,
+    double hedgePercentile) {
+
+  /** Creates a policy without hedging. */
+  public OperationPolicy(
+      Duration deadline, Priority priority, boolean idempotent, int maxAttempts, RetrySettings retry) {
+    this(deadline, priority, idempotent, maxAttempts, retry, 0);
+  }
+}

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.policy;
 
+import io.actormesh.runtime.contract.ServiceContract;
+import org.jetbrains.annotations.ApiStatus;
+
 /** Provides the published policies to the call path. Thread-safe. */
 public interface Policies {
 
@@ -8,4 +11,12 @@ public interface Policies {
    * {@link PublishedPolicy#current()} is a single volatile read.
    */
   PublishedPolicy of(String service);
+
+  /**
+   * Applies the defaults of a contract for which this node has created a client.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  default void registerClient(ServiceContract<?> contract) {}
 }

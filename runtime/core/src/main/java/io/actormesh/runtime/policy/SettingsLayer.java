@@ -111,6 +111,7 @@ final class SettingsLayer {
         get(PolicyKeys.PRIORITY),
         get(PolicyKeys.IDEMPOTENT),
         get(PolicyKeys.MAX_ATTEMPTS),
-        RetryKeys.of(this));
+        RetryKeys.of(this),
+ get(HedgeRules.HEDGE_AFTER));
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The call counters of one edge, which is a combination of a caller, an operation and an endpoint.
  * Recording is thread-safe, lock-free and allocation-free. Callers should cache this object with
- * the endpoint, and must pair every {@link #recordStart} with exactly one {@link #recordEnd}.
+ * the endpoint, and must pair every {@link #recordStart} with exactly one {@link #recordEnd} or {@link #recordWithdrawn}.
  */
 public final class EdgeStats {
 
@@ -75,6 +75,16 @@ public final class EdgeStats {
     if (code != null) {
       failureCounter(code).increment();
     }
+  }
+
+  /** Reverts {@link #recordStart} for an attempt that neither ran nor failed. */
+  public void recordWithdrawn() {
+    Supplier<EdgeStats> replacement = successor;
+    if (replacement != null) {
+      replacement.get().recordWithdrawn();
+      return;
+    }
+    counts.stripe().getAndDecrement(STARTED);
   }
 
   /** Records that a request or reply stream was opened on this edge. */

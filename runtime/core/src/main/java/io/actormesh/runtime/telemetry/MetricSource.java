@@ -42,6 +42,9 @@ public final class MetricSource<T> {
   /** The results of mirrored calls, by service. */
   public static final MetricSource<List<MirrorSnapshot>> MIRRORS = new MetricSource<>(List.of());
 
+  /** The hedging counters, by operation. */
+  public static final MetricSource<List<HedgeSnapshot>> HEDGES = new MetricSource<>(List.of());
+
   /** This node's share and usage of each cluster-wide quota. */
   public static final MetricSource<List<QuotaSnapshot>> QUOTAS = new MetricSource<>(List.of());
 

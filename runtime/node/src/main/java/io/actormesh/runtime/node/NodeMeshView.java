@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.policy.OperationPolicy;
+import io.actormesh.router.cluster.ServiceRoute;
+import io.actormesh.runtime.client.HedgeExclusion;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeDescriptor;
@@ -134,17 +137,21 @@ final class NodeMeshView implements MeshView {
     HypotheticalCall call =
         new HypotheticalCall(
             node.ticker().nowNanos(), attributes, node.groups(), policy.balance().key());
+    String operation = call.operation();
+    ServiceRoute route = node.endpoints().displayedRoute(service);
+    OperationPolicy operationPolicy =
+        external == null
+            ? policy.operation(operation)
+            : ExternalCalls.operationPolicy(policy, operation, UpstreamRequest.isIdempotent(operation));
+    long retriesLeft = external == null ? node.clients().retriesLeft(service) : external.retriesLeft();
+    CallExplanation explanation =
+        CallExplanation.of(service, operation, route.explain(call), operationPolicy, retriesLeft);
+    boolean unary = node.plan().policies().isUnary(service, operation);
+    HedgeExclusion exclusion =
+        external == null ? HedgeExclusion.of(call, operationPolicy, route, unary) : HedgeExclusion.EXTERNAL;
+    long hedgesLeft = external == null ? node.clients().hedgesLeft(service) : 0;
     return Optional.of(
-        CallExplanation.of(
-                service,
-                call.operation(),
-                node.endpoints().displayedRoute(service).explain(call),
-                external == null
-                    ? policy.operation(call.operation())
-                    : ExternalCalls.operationPolicy(
-                        policy, call.operation(), UpstreamRequest.isIdempotent(call.operation())),
-                external == null ? node.clients().retriesLeft(service) : external.retriesLeft())
-            .toMap());
+        node.clients().hedging().explain(explanation, operationPolicy, exclusion, hedgesLeft).toMap());
   }
 
   private List<Endpoint> endpoints(String service) {

@@ -194,20 +194,9 @@ public record NodePlan(
 
   static <C> void register(
       ServiceContract<C> contract, ConfiguredPolicies policies, Findings findings) {
-    List<OperationDefaults> defaults =
-        contract.operations().stream()
-            .map(
-                operation ->
-                    new OperationDefaults(
-                        contract.name(),
-                        operation.name(),
-                        operation.deadline(),
-                        operation.priority(),
-                        operation.idempotent()))
-            .toList();
     policies.register(
         contract.name(),
-        defaults,
+        OperationDefaults.of(contract),
         path ->
             contract.operations().stream()
                 .anyMatch(operation -> FieldPath.of(operation.message(), path).isPresent()),

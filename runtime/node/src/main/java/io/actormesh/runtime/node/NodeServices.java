@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -145,7 +146,7 @@ final class NodeServices {
             node.random(),
             node::schedule,
             plan.settings().node().faults(),
-            groups),
+            groups, HedgeTimer.on(node.loops())),
         new ClientEnvironment.Routing(
             network.endpoints()::route, network.links()::linkTo, plan.policies(), quotas),
         new ClientEnvironment.Encoding(

@@ -219,6 +219,7 @@ final class NodeStart {
         .register(MetricSource.OUTLIERS, () -> node.outliers().stats(node.endpoints()));
     node.metrics().sources().register(MetricSource.HEALTH_CHECKS, node.health()::stats);
     node.metrics().sources().register(MetricSource.MIRRORS, node.clients()::mirrorCounts);
+    node.metrics().sources().register(MetricSource.HEDGES, node.clients().hedging()::stats);
     node.metrics()
         .sources()
         .register(

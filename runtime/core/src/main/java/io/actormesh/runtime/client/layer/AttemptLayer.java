@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client.layer;
 
+import io.actormesh.runtime.client.Hedging;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
@@ -22,6 +23,7 @@ final class AttemptLayer implements CallLayer {
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
   private final ByteBufAllocator buffers;
+  private final Hedging hedging;
   private final boolean waitForEndpoint;
 
   /**
@@ -33,7 +35,9 @@ final class AttemptLayer implements CallLayer {
       Ticker ticker,
       Function<Endpoint, Link> links,
       ByteBufAllocator buffers,
+      Hedging hedging,
       boolean waitForEndpoint) {
+ this.hedging = hedging;
     this.waitForEndpoint = waitForEndpoint;
     this.ticker = ticker;
     this.links = links;
@@ -91,11 +95,9 @@ final class AttemptLayer implements CallLayer {
     if (!attempt.start()) {
       return;
     }
-    link.send(attempt);
-    if (call.isCompleted()) {
-      // The call was canceled while it was being sent, and the canceling thread may have missed
-      // this attempt.
-      link.recall(attempt);
+    if (call.policy.hedgePercentile() != 0) {
+      hedging.arm(attempt);
     }
+    attempt.send();
   }
 }

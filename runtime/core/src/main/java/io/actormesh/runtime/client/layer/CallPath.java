@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client.layer;
 
+import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
@@ -22,8 +23,10 @@ public final class CallPath {
 
   private final CallLayer[] layers;
   private final NextLayer[] entryPoints;
+  private final Hedging hedging;
 
-  private CallPath(List<CallLayer> layers) {
+  private CallPath(List<CallLayer> layers, Hedging hedging) {
+ this.hedging = hedging;
     this.layers = layers.toArray(CallLayer[]::new);
     this.entryPoints = new NextLayer[this.layers.length + 1];
     for (int i = 0; i < this.layers.length; i++) {
@@ -43,6 +46,7 @@ public final class CallPath {
       ClientEnvironment environment, MirroredCalls mirroredCalls, RecentFailures failures) {
     Ticker ticker = environment.node().ticker();
     Tracing tracing = environment.observation().tracing();
+    Hedging hedging = new Hedging(environment);
     List<CallLayer> layers = new ArrayList<>();
     if (tracing != null) {
       // Tracing is outermost, so that the span covers the entire call even if it is rejected.
@@ -77,8 +81,8 @@ public final class CallPath {
             // The endpoint is picked last, so that the choice is based on the most recent load
             // information.
             new AttemptLayer(
-                ticker, environment.routing().links(), environment.encoding().buffers(), true)));
-    return new CallPath(layers);
+                ticker, environment.routing().links(), environment.encoding().buffers(), hedging, true)));
+    return new CallPath(layers, hedging);
   }
 
   /**
@@ -86,6 +90,7 @@ public final class CallPath {
    * count against the limits of regular calls.
    */
   public static CallPath forMirroring(ClientEnvironment environment) {
+    Hedging hedging = new Hedging(environment);
     return new CallPath(
         List.of(
             new FailoverLayer(
@@ -96,8 +101,12 @@ public final class CallPath {
                 environment.node().ticker(),
                 environment.routing().links(),
                 environment.encoding().buffers(),
-                false)));
+  hedging, false)), hedging);
   }
+
+  public Hedging hedging() {
+ return hedging;
+ }
 
   public void start(Call<?> call) {
     entryPoints[0].forward(call);

@@ -6,7 +6,6 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
-import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -55,11 +54,7 @@ final class FailoverLayer implements CallLayer {
   @Override
   public boolean attemptFailed(Call<?> call, CallAttempt<?> attempt, AttemptFailure failure) {
     long now = ticker.nowNanos();
-    Duration elapsed = Duration.ofNanos(now - attempt.startedNanos());
-    call.history.recordFailure(
-        attempt.endpoint(),
-        new Attempt(attempt.endpoint().label(), elapsed, failure.code(), failure.started()),
-        failure);
+    call.history.recordFailure(attempt, failure, now);
     boolean cannotRetry =
         call.isCompleted() || call.isArgumentConsumed() || call.deadlineNanos - now <= 0;
     Failover.Verdict verdict =
