@@ -508,6 +508,15 @@ class MultiClusterTest {
   }
 
   @Test
+  void callToAnotherClusterIsNotHedged() throws Exception {
+    setPolicy(clusters.east, "depot", "operations.locate { idempotent = on, hedge-after = p50 }");
+
+    assertThat(locate(depot()).attempt()).isEqualTo(1);
+    assertThat(TwoClusters.admin(clusters.east, "/metrics"))
+        .contains("mesh_hedges_skipped_total{operation=\"locate\",reason=\"remote_cluster\"");
+  }
+
+  @Test
   void explainMetricsAndGraphShowTheRemoteEndpoint() throws Exception {
     String endpoint = "west/127.0.0.1:" + clusters.westPort;
     Locate message = new Locate("", clusters.east.node(0).system().ignoreRef());

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.telemetry.EdgeSnapshot;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.ConfigFactory;
@@ -241,6 +242,10 @@ public final class TestClients implements AutoCloseable {
   /** Returns the number of calls that failed after their last attempt, by failure code. */
   Map<String, Long> failureCounts() {
     return metrics.failedCalls().getOrDefault("errands", Map.of());
+  }
+
+  List<EdgeSnapshot> edges() {
+    return metrics.edges();
   }
 
   /** Returns the number of scheduled tasks that have not run yet. */
