@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures requests that each wait for 100 concurrent calls to 8 {@link Leaf} instances in two other
- * JVMs, with and without hedging. Requests start at a fixed rate, and their latency is measured from
- * the scheduled start, so that a stalled caller cannot hide delays.
+ * Measures requests that each wait for 100 concurrent calls to 8 {@link Leaf} instances in two
+ * other JVMs, with and without hedging. Requests start at a fixed rate, and their latency is
+ * measured from the scheduled start, so that a stalled caller cannot hide delays.
  *
  * <p>Arguments: warm-up seconds per contender (default 15), seconds per measurement (default 40),
  * requests per second (default 50).
@@ -47,7 +47,8 @@ public final class FanOutBenchmark {
       Backends.await(service, () -> node.services().lookup(service).size() == 2 * Leaf.INSTANCES);
     }
     FanOutBenchmark benchmark = new FanOutBenchmark(node, argument(arguments, 2, 50));
-    System.out.println("| `hedge-after` | p50 ms | p99 ms | p99.9 ms | Extra calls | Failed calls |");
+    System.out.println(
+        "| `hedge-after` | p50 ms | p99 ms | p99.9 ms | Extra calls | Failed calls |");
     System.out.println("|---|---:|---:|---:|---:|---:|");
     benchmark.measure("off", node.client(Leaf.PLAIN), warmUp, seconds);
     benchmark.measure("p97", node.client(Leaf.HEDGED), warmUp, seconds);
@@ -119,7 +120,8 @@ public final class FanOutBenchmark {
   private static int argument(String[] arguments, int index, int defaultValue) {
     int value = index < arguments.length ? Integer.parseInt(arguments[index]) : defaultValue;
     if (value < 1) {
-      throw new IllegalArgumentException("argument " + (index + 1) + ": " + value + " (expected: >= 1)");
+      throw new IllegalArgumentException(
+          "argument " + (index + 1) + ": " + value + " (expected: >= 1)");
     }
     return value;
   }

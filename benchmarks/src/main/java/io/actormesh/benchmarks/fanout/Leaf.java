@@ -51,7 +51,15 @@ public final class Leaf {
     return MeshNode.builder()
         .config(ConfigFactory.parseString(SETTINGS).withFallback(BenchConfig.mesh()))
         .environment(
-            Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "", "MESH_ADMIN_PORT", "0", "MESH_SEEDS", seeds));
+            Map.of(
+                "MESH_PORT",
+                "0",
+                "MESH_HTTP_PORT",
+                "",
+                "MESH_ADMIN_PORT",
+                "0",
+                "MESH_SEEDS",
+                seeds));
   }
 
   private static ServiceContract<Command> contract(String name) {

@@ -81,8 +81,9 @@ public final class ServiceBalancer {
 
   /**
    * Records an attempt that was dropped from its queue because a later hedge replied first. Its
-   * latency is unknown, so it counts as a reply that took twice as long as it had waited. Otherwise,
-   * a stalled endpoint would appear fast and idle. The sample never lowers the endpoint's average.
+   * latency is unknown, so it counts as a reply that took twice as long as it had waited.
+   * Otherwise, a stalled endpoint would appear fast and idle. The sample never lowers the
+   * endpoint's average.
    */
   public void onOvertaken(Endpoint endpoint, long waitedNanos, long nowNanos) {
     long latencyNanos = Math.max(2 * waitedNanos, (long) endpoint.trackRecord().latencyNanos());

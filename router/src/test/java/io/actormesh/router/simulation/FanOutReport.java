@@ -53,8 +53,7 @@ final class FanOutReport {
     LineChart chart =
         new LineChart(
                 "100-way fan-out in which 1 % of calls take 1 s longer",
-                "Percentile in nines (1 = p90, 2 = p99, 3 = p99.9)",
-                "Request latency (ms)")
+                "Percentile in nines (1 = p90, 2 = p99, 3 = p99.9)", "Request latency (ms)")
             .logarithmicY();
     for (Scenario scenario : Scenario.values()) {
       boolean charted = scenario == Scenario.SLOW_CALLS;

@@ -28,7 +28,8 @@ class HedgingPolicyReleaseTest {
 
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void earlierReleaseIgnoresAnExistingHedgingPolicyAndRejectsANewOne(JvmMesh mesh) throws Exception {
+  void earlierReleaseIgnoresAnExistingHedgingPolicyAndRejectsANewOne(JvmMesh mesh)
+      throws Exception {
     String earlierClassPath = EarlierRelease.classPath("d3ca69f", "TallyNode", "Ledger");
     JvmNode current = node(mesh, 0).launch();
     current.awaitReady(TIMEOUT);

@@ -1,12 +1,12 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.failure.FailureCode;
-import java.time.Duration;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.Failover;
 import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.policy.OperationPolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;

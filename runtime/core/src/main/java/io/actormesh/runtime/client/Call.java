@@ -130,7 +130,9 @@ public final class Call<C> implements LimitedCall, Work {
   /** The time at which the endpoint of the latest attempt was picked. */
   private long pickNanos;
 
-  /** The most recent attempt or the attempt that decided a hedged call, or null if there is none. */
+  /**
+   * The most recent attempt or the attempt that decided a hedged call, or null if there is none.
+   */
   public volatile @Nullable CallAttempt<C> current;
 
   /** The latest group of concurrent attempts, or null if the call cannot be hedged. */

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client;
 
-import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE_CANCELED;
 import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE;
+import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE_CANCELED;
 import static io.actormesh.runtime.tracing.SpanAttributes.QUEUED;
 import static io.actormesh.runtime.tracing.SpanAttributes.SERVED;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
@@ -358,8 +358,8 @@ public final class CallAttempt<C> extends OutboundCall {
   void fail(AttemptFailure failure) {
     recordResult(failure, 0);
     if (race == null || !race.absorbFailure(this, failure)) {
- call.attemptFailed(this, failure);
- }
+      call.attemptFailed(this, failure);
+    }
   }
 
   void recordResult(@Nullable AttemptFailure failure, int replyBytes) {

@@ -19,10 +19,16 @@ import java.util.Map;
  *     if the policy does not enable hedging
  */
 public record CallExplanation(
-    String service, String operation, Explanation route, String retries, Duration deadline, String hedging) {
+    String service,
+    String operation,
+    Explanation route,
+    String retries,
+    Duration deadline,
+    String hedging) {
 
   /** Creates the explanation of a call without hedging. */
-  public CallExplanation(String service, String operation, Explanation route, String retries, Duration deadline) {
+  public CallExplanation(
+      String service, String operation, Explanation route, String retries, Duration deadline) {
     this(service, operation, route, retries, deadline, "");
   }
 

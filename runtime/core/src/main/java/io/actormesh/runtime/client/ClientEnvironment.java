@@ -54,8 +54,20 @@ public record ClientEnvironment(
       HedgeTimer hedgeTimer) {
 
     /** Creates a node that also uses {@code timer} for hedge delays. */
-    public Node(String name, Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer, boolean faults, Predicate<String> groups) {
-      this(name, ticker, random, timer, faults, groups,
+    public Node(
+        String name,
+        Ticker ticker,
+        RandomGenerator random,
+        BiConsumer<Duration, Runnable> timer,
+        boolean faults,
+        Predicate<String> groups) {
+      this(
+          name,
+          ticker,
+          random,
+          timer,
+          faults,
+          groups,
           (delayNanos, task) -> {
             timer.accept(Duration.ofNanos(delayNanos), task);
             return null;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.cluster.ServiceRoute;
+import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.RetryBudget;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;

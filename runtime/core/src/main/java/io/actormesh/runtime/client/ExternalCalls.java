@@ -129,7 +129,12 @@ public final class ExternalCalls {
     OperationPolicy policy = service.operation(operation);
     return idempotent && !policy.idempotent()
         ? new OperationPolicy(
-            policy.deadline(), policy.priority(), true, policy.maxAttempts(), policy.retry(), policy.hedgePercentile())
+            policy.deadline(),
+            policy.priority(),
+            true,
+            policy.maxAttempts(),
+            policy.retry(),
+            policy.hedgePercentile())
         : policy;
   }
 

@@ -51,14 +51,24 @@ public enum HedgeExclusion {
     return call.session() == 0 ? null : SESSION;
   }
 
-  static @Nullable HedgeExclusion of(Call<?> call) {
+  static @Nullable HedgeExclusion of(Call<?> call, boolean toRemoteCluster) {
     if (call.external != null) {
       return EXTERNAL;
     }
     HedgeExclusion exclusion =
-        of(call, call.policy, call.target.route(), OperationDefaults.isUnary(call.target.operation()));
+        of(
+            call,
+            call.policy,
+            call.target.route(),
+            OperationDefaults.isUnary(call.target.operation()));
+    if (exclusion != null) {
+      return exclusion;
+    }
     // Hedging at every hop of a call chain would multiply the load.
-    return exclusion == null && call.earlierAttempts > 0 ? NESTED : exclusion;
+    if (call.earlierAttempts > 0) {
+      return NESTED;
+    }
+    return toRemoteCluster ? REMOTE_CLUSTER : null;
   }
 
   /** Returns whether the exclusion applies to every call of the operation. */

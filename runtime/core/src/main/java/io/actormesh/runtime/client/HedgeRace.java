@@ -141,10 +141,10 @@ final class HedgeRace<C> {
     if (result == AttemptResult.ANSWERED) {
       inFlight.remove(attempt);
       recordReply(attempt);
-    } else if (code == FailureCode.CANCELLED && winner != null) {
+    } else if (code == FailureCode.CANCELLED && (winner != null || attempt != primary)) {
       operation.canceled.increment();
       // A hedge that started after the winner says nothing about the speed of its endpoint.
-      if (attempt.attempt() < winner.attempt()) {
+      if (winner != null && attempt.attempt() < winner.attempt()) {
         call.target.route().onOvertaken(attempt.endpoint(), now - attempt.startedNanos(), now);
       }
       return true;

@@ -38,10 +38,7 @@ public final class Hedging {
     if (call.history.retries() > 0 || (earlier != null && earlier.hasHedged())) {
       return;
     }
-    HedgeExclusion exclusion = HedgeExclusion.of(call);
-    if (exclusion == null && attempt.endpoint().isRemoteCluster()) {
-      exclusion = HedgeExclusion.REMOTE_CLUSTER;
-    }
+    HedgeExclusion exclusion = HedgeExclusion.of(call, attempt.endpoint().isRemoteCluster());
     if (exclusion == null) {
       new HedgeRace<>(attempt, operation(call.target, call.operation()), environment).start();
     } else if (call.history.attempts() == 1) {

@@ -98,14 +98,21 @@ final class RoutedClient<C> implements ServiceClient<C> {
     Call<C> call =
         callFactory.call(path, operation, message, defaults, options, (completed, outcome) -> {});
     call.preparePick(call.startedNanos);
-    CallExplanation explanation = CallExplanation.of(
-        contract().name(),
-        operation.name(),
-        call.target.route().explain(call),
-        call.policy,
-        call.target.retries().available(call.service.retryBudget(), call.startedNanos));
-    long hedgesLeft = call.target.retries().availableForHedges(call.service.retryBudget(), call.startedNanos);
-    return path.hedging().explain(explanation, call.policy, HedgeExclusion.of(call), hedgesLeft);
+    CallExplanation explanation =
+        CallExplanation.of(
+            contract().name(),
+            operation.name(),
+            call.target.route().explain(call),
+            call.policy,
+            call.target.retries().available(call.service.retryBudget(), call.startedNanos));
+    String picked = explanation.route().picked();
+    boolean remote =
+        call.target.route().remoteEndpoints(call).stream()
+            .anyMatch(endpoint -> endpoint.label().equals(picked));
+    HedgeExclusion exclusion = HedgeExclusion.of(call, remote);
+    long hedgesLeft =
+        call.target.retries().availableForHedges(call.service.retryBudget(), call.startedNanos);
+    return path.hedging().explain(explanation, call.policy, exclusion, hedgesLeft);
   }
 
   @Override

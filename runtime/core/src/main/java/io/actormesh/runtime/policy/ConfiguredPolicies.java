@@ -1,6 +1,5 @@
 package io.actormesh.runtime.policy;
 
-import io.actormesh.runtime.contract.ServiceContract;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
@@ -9,6 +8,7 @@ import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.contract.ServiceContract;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -427,8 +427,8 @@ public final class ConfiguredPolicies implements Policies {
   }
 
   /**
-   * Registers the calls that cannot be sent to another cluster or be hedged, and checks the current policies
-   * against them. Later policy changes are checked in the same way.
+   * Registers the calls that cannot be sent to another cluster or be hedged, and checks the current
+   * policies against them. Later policy changes are checked in the same way.
    *
    * @param statefulServices tests whether a service is keyed, a singleton or external
    * @param operations the operations with actor references, by service

@@ -1,12 +1,12 @@
 package io.actormesh.runtime.policy;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.TreeMap;
 import io.actormesh.runtime.config.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

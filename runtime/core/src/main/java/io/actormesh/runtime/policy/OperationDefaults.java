@@ -1,10 +1,10 @@
 package io.actormesh.runtime.policy;
 
-import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.contract.Operation;
-import java.util.List;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,14 +30,27 @@ public record OperationDefaults(
     boolean unary) {
 
   /** Creates the defaults for an operation that has exactly one reply and no streams. */
-  public OperationDefaults(String service, String operation, Optional<Duration> deadline, Optional<Priority> priority, boolean idempotent) {
+  public OperationDefaults(
+      String service,
+      String operation,
+      Optional<Duration> deadline,
+      Optional<Priority> priority,
+      boolean idempotent) {
     this(service, operation, deadline, priority, idempotent, true);
   }
 
   /** Returns the defaults of each operation of a contract. */
   public static List<OperationDefaults> of(ServiceContract<?> contract) {
     return contract.operations().stream()
-        .map(operation -> new OperationDefaults(contract.name(), operation.name(), operation.deadline(), operation.priority(), operation.idempotent(), isUnary(operation)))
+        .map(
+            operation ->
+                new OperationDefaults(
+                    contract.name(),
+                    operation.name(),
+                    operation.deadline(),
+                    operation.priority(),
+                    operation.idempotent(),
+                    isUnary(operation)))
         .toList();
   }
 

@@ -27,7 +27,11 @@ public record OperationPolicy(
 
   /** Creates a policy without hedging. */
   public OperationPolicy(
-      Duration deadline, Priority priority, boolean idempotent, int maxAttempts, RetrySettings retry) {
+      Duration deadline,
+      Priority priority,
+      boolean idempotent,
+      int maxAttempts,
+      RetrySettings retry) {
     this(deadline, priority, idempotent, maxAttempts, retry, 0);
   }
 }

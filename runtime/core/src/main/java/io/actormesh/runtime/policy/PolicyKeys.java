@@ -57,7 +57,10 @@ final class PolicyKeys {
 
   /** The settings that can be set per operation. */
   static final List<PolicyKey<OperationPolicy, ?>> OPERATION =
-      Stream.of(List.of(DEADLINE, PRIORITY, IDEMPOTENT, MAX_ATTEMPTS), RetryKeys.OPERATION, List.of(HedgeRules.HEDGE_AFTER))
+      Stream.of(
+              List.of(DEADLINE, PRIORITY, IDEMPOTENT, MAX_ATTEMPTS),
+              RetryKeys.OPERATION,
+              List.of(HedgeRules.HEDGE_AFTER))
           .<PolicyKey<OperationPolicy, ?>>flatMap(List::stream)
           .toList();
 

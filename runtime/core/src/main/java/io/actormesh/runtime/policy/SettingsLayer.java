@@ -112,6 +112,6 @@ final class SettingsLayer {
         get(PolicyKeys.IDEMPOTENT),
         get(PolicyKeys.MAX_ATTEMPTS),
         RetryKeys.of(this),
- get(HedgeRules.HEDGE_AFTER));
+        get(HedgeRules.HEDGE_AFTER));
   }
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The call counters of one edge, which is a combination of a caller, an operation and an endpoint.
  * Recording is thread-safe, lock-free and allocation-free. Callers should cache this object with
- * the endpoint, and must pair every {@link #recordStart} with exactly one {@link #recordEnd} or {@link #recordWithdrawn}.
+ * the endpoint, and must pair every {@link #recordStart} with exactly one {@link #recordEnd} or
+ * {@link #recordWithdrawn}.
  */
 public final class EdgeStats {
 

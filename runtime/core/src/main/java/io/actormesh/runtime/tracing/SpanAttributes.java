@@ -50,13 +50,15 @@ public final class SpanAttributes {
   public static final AttributeKey<Boolean> HEDGE = AttributeKey.booleanKey("mesh.hedge");
 
   /** Whether an attempt was dropped before it started, because another attempt replied first. */
-  public static final AttributeKey<Boolean> HEDGE_CANCELED = AttributeKey.booleanKey("mesh.hedge_canceled");
+  public static final AttributeKey<Boolean> HEDGE_CANCELED =
+      AttributeKey.booleanKey("mesh.hedge_canceled");
 
   /** Whether the first reply to a hedged call came from a hedge. */
   public static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("mesh.hedge_won");
 
   /** The reason why a hedge was not sent when the hedge delay elapsed. */
-  public static final AttributeKey<String> HEDGE_SKIPPED = AttributeKey.stringKey("mesh.hedge_skipped");
+  public static final AttributeKey<String> HEDGE_SKIPPED =
+      AttributeKey.stringKey("mesh.hedge_skipped");
 
   /** The index of the serving instance among the service's instances on that node. */
   public static final AttributeKey<Long> INSTANCE = AttributeKey.longKey("mesh.instance");

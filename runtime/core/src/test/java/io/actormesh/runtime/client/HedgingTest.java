@@ -1,11 +1,10 @@
 package io.actormesh.runtime.client;
 
-import com.typesafe.config.ConfigFactory;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import static io.actormesh.runtime.client.HedgedService.DELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.InstanceState;
 import io.actormesh.runtime.client.TestContract.Done;
 import io.actormesh.runtime.client.TestContract.Run;
@@ -19,6 +18,7 @@ import io.actormesh.runtime.telemetry.EdgeSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests hedging on the client's call path, in virtual time. */
 class HedgingTest {
 
-  private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local").withFallback(ConfigFactory.load()));
+  private static final ActorTestKit KIT =
+      ActorTestKit.create(
+          ConfigFactory.parseString("pekko.actor.provider = local")
+              .withFallback(ConfigFactory.load()));
   private static final Duration LONG = Duration.ofSeconds(1);
 
   @AfterAll
@@ -254,7 +257,8 @@ class HedgingTest {
 
   @Test
   void onlyTheOriginalCallIsHedgedAndItIsMirroredOnce() {
-    HedgedService service = service("mirror = [{ when { \"header:x-copy\" = \"*\" }, to = \"number:3\" }]");
+    HedgedService service =
+        service("mirror = [{ when { \"header:x-copy\" = \"*\" }, to = \"number:3\" }]");
     ServiceClient<TestContract.Command> client =
         service.clients.clients.client(TestContract.CONTRACT).withHeader("x-copy", "yes");
     var unused = client.<Done>ask(replyTo -> new Run("", replyTo));

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.telemetry.EdgeSnapshot;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.ConfigFactory;
@@ -32,6 +31,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
+import io.actormesh.runtime.telemetry.EdgeSnapshot;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.UnpooledByteBufAllocator;

@@ -96,7 +96,8 @@ final class SampleMetrics {
         .register(
             MetricSource.EXTERNAL_SERVICES,
             () -> List.of(new ExternalLimitsSnapshot("billing", List.of(LIMIT))));
-    HedgeSnapshot hedges = new HedgeSnapshot("stock", "find", 5_000_000, 3, 2, 1, Map.of("budget", 1L));
+    HedgeSnapshot hedges =
+        new HedgeSnapshot("stock", "find", 5_000_000, 3, 2, 1, Map.of("budget", 1L));
     metrics.sources().register(MetricSource.HEDGES, () -> List.of(hedges));
     metrics.addMemoryBudget(() -> new MemoryUsage("request-bodies", 1 << 20, 4096, 8192, 3));
     metrics

@@ -1,8 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.policy.OperationPolicy;
-import io.actormesh.router.cluster.ServiceRoute;
-import io.actormesh.runtime.client.HedgeExclusion;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeDescriptor;
@@ -10,6 +7,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.router.Endpoint;
+import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.admin.EndpointView;
 import io.actormesh.runtime.admin.MeshView;
 import io.actormesh.runtime.admin.NodeView;
@@ -17,11 +15,13 @@ import io.actormesh.runtime.admin.ServiceSummary;
 import io.actormesh.runtime.admin.ServiceView;
 import io.actormesh.runtime.client.CallExplanation;
 import io.actormesh.runtime.client.ExternalCalls;
+import io.actormesh.runtime.client.HedgeExclusion;
 import io.actormesh.runtime.client.mirror.MirrorStats;
 import io.actormesh.runtime.client.mirror.MirroredCall;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.node.StateExplanations.Explanation;
+import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.time.Instant;
 import java.util.HashMap;
@@ -142,16 +142,23 @@ final class NodeMeshView implements MeshView {
     OperationPolicy operationPolicy =
         external == null
             ? policy.operation(operation)
-            : ExternalCalls.operationPolicy(policy, operation, UpstreamRequest.isIdempotent(operation));
-    long retriesLeft = external == null ? node.clients().retriesLeft(service) : external.retriesLeft();
+            : ExternalCalls.operationPolicy(
+                policy, operation, UpstreamRequest.isIdempotent(operation));
+    long retriesLeft =
+        external == null ? node.clients().retriesLeft(service) : external.retriesLeft();
     CallExplanation explanation =
         CallExplanation.of(service, operation, route.explain(call), operationPolicy, retriesLeft);
     boolean unary = node.plan().policies().isUnary(service, operation);
     HedgeExclusion exclusion =
-        external == null ? HedgeExclusion.of(call, operationPolicy, route, unary) : HedgeExclusion.EXTERNAL;
+        external == null
+            ? HedgeExclusion.of(call, operationPolicy, route, unary)
+            : HedgeExclusion.EXTERNAL;
     long hedgesLeft = external == null ? node.clients().hedgesLeft(service) : 0;
     return Optional.of(
-        node.clients().hedging().explain(explanation, operationPolicy, exclusion, hedgesLeft).toMap());
+        node.clients()
+            .hedging()
+            .explain(explanation, operationPolicy, exclusion, hedgesLeft)
+            .toMap());
   }
 
   private List<Endpoint> endpoints(String service) {

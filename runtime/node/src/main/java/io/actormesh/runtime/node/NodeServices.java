@@ -1,9 +1,9 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
@@ -146,7 +146,8 @@ final class NodeServices {
             node.random(),
             node::schedule,
             plan.settings().node().faults(),
-            groups, HedgeTimer.on(node.loops())),
+            groups,
+            HedgeTimer.on(node.loops())),
         new ClientEnvironment.Routing(
             network.endpoints()::route, network.links()::linkTo, plan.policies(), quotas),
         new ClientEnvironment.Encoding(

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.test.UnusedPorts;
 import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE;
 import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE_CANCELED;
 import static io.actormesh.runtime.tracing.SpanAttributes.HEDGE_WON;
@@ -15,6 +14,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyOutcome;
 import io.actormesh.test.RecordedSpans;
+import io.actormesh.test.UnusedPorts;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -81,7 +81,17 @@ class HedgedMeshTest {
     return MeshNode.builder()
         .config(ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.load()))
         .environment(
-            Map.of("MESH_NODE", name, "MESH_PORT", "0", "MESH_ADMIN_PORT", "0", "MESH_HTTP_PORT", "", "MESH_SEEDS", seeds))
+            Map.of(
+                "MESH_NODE",
+                name,
+                "MESH_PORT",
+                "0",
+                "MESH_ADMIN_PORT",
+                "0",
+                "MESH_HTTP_PORT",
+                "",
+                "MESH_SEEDS",
+                seeds))
         .openTelemetry(SPANS);
   }
 

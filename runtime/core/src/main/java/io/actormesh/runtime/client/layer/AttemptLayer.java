@@ -1,10 +1,10 @@
 package io.actormesh.runtime.client.layer;
 
-import io.actormesh.runtime.client.Hedging;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
+import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.NoEndpointFailure;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.FailureCode;
@@ -37,7 +37,7 @@ final class AttemptLayer implements CallLayer {
       ByteBufAllocator buffers,
       Hedging hedging,
       boolean waitForEndpoint) {
- this.hedging = hedging;
+    this.hedging = hedging;
     this.waitForEndpoint = waitForEndpoint;
     this.ticker = ticker;
     this.links = links;

@@ -1,11 +1,11 @@
 package io.actormesh.runtime.client.layer;
 
-import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
 import io.actormesh.runtime.client.ClientEnvironment;
+import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
 import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
 import io.actormesh.runtime.client.mirror.MirroredCalls;
@@ -26,7 +26,7 @@ public final class CallPath {
   private final Hedging hedging;
 
   private CallPath(List<CallLayer> layers, Hedging hedging) {
- this.hedging = hedging;
+    this.hedging = hedging;
     this.layers = layers.toArray(CallLayer[]::new);
     this.entryPoints = new NextLayer[this.layers.length + 1];
     for (int i = 0; i < this.layers.length; i++) {
@@ -81,7 +81,11 @@ public final class CallPath {
             // The endpoint is picked last, so that the choice is based on the most recent load
             // information.
             new AttemptLayer(
-                ticker, environment.routing().links(), environment.encoding().buffers(), hedging, true)));
+                ticker,
+                environment.routing().links(),
+                environment.encoding().buffers(),
+                hedging,
+                true)));
     return new CallPath(layers, hedging);
   }
 
@@ -101,12 +105,14 @@ public final class CallPath {
                 environment.node().ticker(),
                 environment.routing().links(),
                 environment.encoding().buffers(),
-  hedging, false)), hedging);
+                hedging,
+                false)),
+        hedging);
   }
 
   public Hedging hedging() {
- return hedging;
- }
+    return hedging;
+  }
 
   public void start(Call<?> call) {
     entryPoints[0].forward(call);
