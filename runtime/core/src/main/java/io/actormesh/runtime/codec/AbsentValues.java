@@ -40,6 +40,10 @@ final class AbsentValues {
   private AbsentValues() {}
 
   static boolean isAbsent(@Nullable Object value) {
+    // The common classes are checked first, because a failed interface check is slow on JDK 17.
+    if (value instanceof String || value instanceof Number) {
+      return false;
+    }
     return value == null
         || (value instanceof Optional<?> optional && optional.isEmpty())
         || (value instanceof Collection<?> collection && collection.isEmpty())

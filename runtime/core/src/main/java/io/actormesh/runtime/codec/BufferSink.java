@@ -2,12 +2,21 @@ package io.actormesh.runtime.codec;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.OutputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A reusable output stream that writes each message to a new Netty buffer with a size limit. */
 final class BufferSink extends OutputStream {
+
+  /**
+   * The maximum size of a message that is copied to a plain array. For a small message, the array
+   * costs less than a pooled buffer, which another thread would have to return to the pool.
+   */
+  private static final int MAX_UNPOOLED_BYTES = 256;
+
   private ByteBufAllocator allocator = UnpooledByteBufAllocator.DEFAULT;
   private int maxBytes;
   private @Nullable ByteBuf buffer;
@@ -24,7 +33,11 @@ final class BufferSink extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) {
-    ensureWritable(length).writeBytes(bytes, offset, length);
+    if (buffer == null && length > 0 && length <= Math.min(MAX_UNPOOLED_BYTES, maxBytes)) {
+      buffer = Unpooled.wrappedBuffer(Arrays.copyOfRange(bytes, offset, offset + length));
+    } else {
+      ensureWritable(length).writeBytes(bytes, offset, length);
+    }
   }
 
   /** Returns the written bytes. The caller takes ownership of the buffer. */
@@ -56,6 +69,10 @@ final class BufferSink extends OutputStream {
     }
     if (current == null) {
       current = allocator.buffer(length);
+      buffer = current;
+    } else if (length > current.maxWritableBytes()) {
+      // The first part of the message is in a plain array, which cannot grow.
+      current = allocator.buffer(written + length).writeBytes(current);
       buffer = current;
     }
     return current;

@@ -23,6 +23,8 @@ public final class SentDefinitions {
   private final Map<String, Integer> callers = new HashMap<>();
   private @Nullable OperationKey lastKey;
   private int lastId;
+  private @Nullable String lastCaller;
+  private int lastCallerId;
 
   /** The number of assigned IDs of the kind that has more. */
   private int assigned;
@@ -50,8 +52,13 @@ public final class SentDefinitions {
   }
 
   public int caller(String name, FrameOutbox outbox, FrameWriter writer) {
-    Integer existing = callers.get(name);
-    return existing == null ? defineCaller(name, outbox.nextFrameBuffer(), writer) : existing;
+    if (!name.equals(lastCaller)) {
+      Integer existing = callers.get(name);
+      lastCallerId =
+          existing == null ? defineCaller(name, outbox.nextFrameBuffer(), writer) : existing;
+      lastCaller = name;
+    }
+    return lastCallerId;
   }
 
   private int defineOperation(OperationKey key, ByteBuf out, FrameWriter writer) {
