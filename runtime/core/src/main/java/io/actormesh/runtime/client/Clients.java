@@ -72,7 +72,8 @@ public final class Clients implements AutoCloseable {
         new Completions(
             environment.futures().callbacks(),
             environment.futures().completions(),
-            environment.futures().completionThreads());
+            environment.futures().completionThreads(),
+            environment.node().ticker());
   }
 
   /** Returns the client for the contract's service. Repeated calls return the same object. */

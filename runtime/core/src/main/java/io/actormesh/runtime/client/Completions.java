@@ -1,5 +1,9 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.link.BatchWindow;
+import io.actormesh.runtime.link.DeferredWakeUps;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -13,13 +17,19 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>An application callback may block, and may even wait for another mesh call. A worker that is
  * running a callback is therefore treated as unavailable. Whenever the queue is not empty and no
  * worker is available, another worker is started, up to a maximum.
+ *
+ * <p>As an exception, one worker runs a burst of replies alone while a {@link BatchWindow} is open.
+ * If one of these callbacks blocks, the others wait until the window times out.
  */
 final class Completions {
 
   private final Executor callbacks;
   private final Executor workerExecutor;
   private final int maxWorkers;
+  private final Ticker ticker;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
+  private final BatchWindow window = new BatchWindow(this::ensureWorkerIfQueued);
+  private final Runnable startBurst = this::startBurst;
 
   /** The number of workers that have been submitted and have not finished. */
   private final AtomicInteger workers = new AtomicInteger();
@@ -38,7 +48,8 @@ final class Completions {
    *     while fewer than {@code maxWorkers} are running
    * @param maxWorkers the approximate maximum number of concurrent workers
    */
-  Completions(Executor callbacks, Executor workerExecutor, int maxWorkers) {
+  Completions(Executor callbacks, Executor workerExecutor, int maxWorkers, Ticker ticker) {
+    this.ticker = ticker;
     this.callbacks = callbacks;
     this.workerExecutor = workerExecutor;
     this.maxWorkers = maxWorkers;
@@ -52,6 +63,37 @@ final class Completions {
   void add(Runnable completion) {
     queue.add(completion);
     ensureWorkerAvailable();
+  }
+
+  /**
+   * Adds the completion for a reply from another node. An event loop first adds the other replies
+   * that it has read, so that a burst wakes only one worker.
+   */
+  void addReply(Runnable completion) {
+    queue.add(completion);
+    DeferredWakeUps.submit(startBurst, ticker.nowNanos());
+  }
+
+  private void startBurst() {
+    // If the window is open, either its worker or its timeout takes care of the new completions.
+    if (!window.isOpen()) {
+      window.openFor(countQueued(BatchWindow.MIN_TASKS));
+      ensureWorkerIfQueued();
+    }
+  }
+
+  private int countQueued(int max) {
+    int count = 0;
+    for (Iterator<Runnable> queued = queue.iterator(); count < max && queued.hasNext(); count++) {
+      queued.next();
+    }
+    return count;
+  }
+
+  private void ensureWorkerIfQueued() {
+    if (!queue.isEmpty()) {
+      ensureWorkerAvailable();
+    }
   }
 
   private void ensureWorkerAvailable() {
@@ -74,13 +116,22 @@ final class Completions {
   }
 
   private void run() {
+    long startNanos = ticker.nowNanos();
+    long count = 0;
+    window.enter();
     try {
-      for (Runnable next; (next = queue.poll()) != null; ) {
+      for (Runnable next; (next = queue.poll()) != null; count++) {
         complete(next);
       }
     } finally {
+      window.leave();
+      if (count > 0) {
+        window.recordRunTime(ticker.nowNanos() - startNanos, count);
+      }
       workers.decrementAndGet();
-      markUnavailable();
+      availableWorkers.decrementAndGet();
+      window.close();
+      ensureWorkerIfQueued();
     }
   }
 
@@ -95,12 +146,12 @@ final class Completions {
 
   /**
    * Marks the current worker as unavailable. Starts another worker if completions are queued and no
-   * worker remains available.
+   * worker remains available, unless the window is open.
    */
   private void markUnavailable() {
     availableWorkers.decrementAndGet();
-    if (!queue.isEmpty()) {
-      ensureWorkerAvailable();
+    if (!window.isOpen()) {
+      ensureWorkerIfQueued();
     }
   }
 }

@@ -245,9 +245,16 @@ final class RoutedClient<C> implements ServiceClient<C> {
       } finally {
         AmbientContext.leave(previous);
       }
+    } else if (isRemoteReply(call, outcome)) {
+      completions.addReply(() -> completeNow(call, future, outcome, asStatus));
     } else {
       completions.add(() -> completeNow(call, future, outcome, asStatus));
     }
+  }
+
+  private static boolean isRemoteReply(Call<?> call, Outcome outcome) {
+    CallAttempt<?> attempt = call.current;
+    return outcome.reply() != null && attempt != null && !attempt.endpoint().info().local();
   }
 
   private static <C> void completeNow(

@@ -17,6 +17,7 @@ public final class DeferredWrites {
   private static final ThreadLocal<@Nullable DeferredWrites> CURRENT = new ThreadLocal<>();
 
   private final BooleanSupplier moreRepliesExpected;
+  private final boolean defersCalls;
   private final Set<Runnable> writes = ConcurrentHashMap.newKeySet();
 
   /**
@@ -27,7 +28,17 @@ public final class DeferredWrites {
    *     thread blocks
    */
   public DeferredWrites(BooleanSupplier moreRepliesExpected) {
+    this(moreRepliesExpected, false);
+  }
+
+  private DeferredWrites(BooleanSupplier moreRepliesExpected, boolean defersCalls) {
     this.moreRepliesExpected = moreRepliesExpected;
+    this.defersCalls = defersCalls;
+  }
+
+  /** Returns an instance that also defers the writes of outbound calls. */
+  static DeferredWrites ofRepliesAndCalls(BooleanSupplier moreWritesExpected) {
+    return new DeferredWrites(moreWritesExpected, true);
   }
 
   /**
@@ -40,12 +51,24 @@ public final class DeferredWrites {
    */
   public static boolean defer(Runnable write) {
     DeferredWrites current = CURRENT.get();
-    if (current == null || !current.moreRepliesExpected.getAsBoolean()) {
+    return current != null && current.tryAdd(write);
+  }
+
+  /** Defers the write of an outbound call, under the same conditions as {@link #defer}. */
+  static boolean deferCall(Runnable write) {
+    DeferredWrites current = CURRENT.get();
+    return current != null && current.defersCalls && current.tryAdd(write);
+  }
+
+  private boolean tryAdd(Runnable write) {
+    if (!moreRepliesExpected.getAsBoolean()) {
       return false;
     }
-    current.writes.add(write);
+    if (!writes.contains(write)) {
+      writes.add(write);
+    }
     // Check again, because the final flush may have run since the first check.
-    return current.moreRepliesExpected.getAsBoolean();
+    return moreRepliesExpected.getAsBoolean();
   }
 
   /** Starts deferring the writes of the current thread. */
@@ -55,8 +78,13 @@ public final class DeferredWrites {
 
   /** Stops deferring the writes of the current thread and flushes the deferred writes. */
   public void end() {
-    CURRENT.set(null);
+    pause();
     flush();
+  }
+
+  /** Stops deferring the writes of the current thread without flushing. */
+  void pause() {
+    CURRENT.set(null);
   }
 
   /** Runs the writes that any thread has deferred. */

@@ -25,6 +25,9 @@ final class LinkLane implements OutboundCallOwner {
 
   private static final Logger LOG = LoggerFactory.getLogger(LinkLane.class);
 
+  /** The number of queued calls at which a {@link BatchWindow} no longer defers the write. */
+  private static final int MAX_DEFERRED_CALLS = 128;
+
   private final NettyLink link;
   private final LinkContext context;
   private final LoopResources resources;
@@ -32,6 +35,7 @@ final class LinkLane implements OutboundCallOwner {
   private final Queue<Object> inbox;
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Runnable drain = this::drain;
+  private final Runnable wakeIfNeeded = this::wakeIfNeeded;
   private final ArrayDeque<OutboundCall> waiting = new ArrayDeque<>();
   private final Set<CallerConnection> retiring = new HashSet<>();
   private @Nullable CallerConnection current;
@@ -85,7 +89,9 @@ final class LinkLane implements OutboundCallOwner {
   /** Enqueues a call. May be called from any thread. */
   void send(OutboundCall call) {
     if (inbox.offer(call)) {
-      wake();
+      if (!scheduled.get()) {
+        wakeAfterBurst();
+      }
     } else {
       execute(
           () ->
@@ -110,6 +116,25 @@ final class LinkLane implements OutboundCallOwner {
   /** Closes the lane permanently and fails its calls. */
   void close(String reason) {
     execute(() -> closeNow(reason));
+  }
+
+  /** Wakes the event loop after the current thread has sent the other calls of its burst. */
+  private void wakeAfterBurst() {
+    if (LoopThreads.current() == null) {
+      if (!DeferredWrites.deferCall(wakeIfNeeded) || inbox.size() >= MAX_DEFERRED_CALLS) {
+        wake();
+      }
+    } else if (resources.loop().inEventLoop()) {
+      wake();
+    } else {
+      DeferredWakeUps.submit(wakeIfNeeded, context.ticker().nowNanos());
+    }
+  }
+
+  private void wakeIfNeeded() {
+    if (!inbox.isEmpty()) {
+      wake();
+    }
   }
 
   private void wake() {

@@ -25,17 +25,25 @@ final class LoopThreads implements ThreadFactory {
 
   /** Associates the current thread with its event loop. */
   static void bind(EventLoop loop) {
-    ((LoopThread) Thread.currentThread()).loop = loop;
+    LoopThread thread = (LoopThread) Thread.currentThread();
+    thread.loop = loop;
+    thread.wakeUps = new DeferredWakeUps(loop);
   }
 
   static @Nullable EventLoop current() {
     return Thread.currentThread() instanceof LoopThread thread ? thread.loop : null;
   }
 
+  static @Nullable DeferredWakeUps wakeUps() {
+    return Thread.currentThread() instanceof LoopThread thread ? thread.wakeUps : null;
+  }
+
   private static final class LoopThread extends FastThreadLocalThread {
 
     /** The event loop of this thread. Accessed only by this thread. */
     private @Nullable EventLoop loop;
+
+    private @Nullable DeferredWakeUps wakeUps;
 
     LoopThread(Runnable task, String name) {
       super(task, name);

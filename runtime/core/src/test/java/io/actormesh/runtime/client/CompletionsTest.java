@@ -2,18 +2,24 @@ package io.actormesh.runtime.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.link.DeferredWakeUps;
+import io.actormesh.runtime.link.LinkLoops;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +28,8 @@ class CompletionsTest {
   private static final int MAX_CONCURRENCY = 64;
 
   private final ExecutorService pool = Executors.newCachedThreadPool();
-  private final Completions completions = new Completions(pool, pool, MAX_CONCURRENCY);
+  private final Completions completions =
+      new Completions(pool, pool, MAX_CONCURRENCY, System::nanoTime);
 
   @AfterEach
   void close() {
@@ -77,7 +84,7 @@ class CompletionsTest {
   @Test
   void doesNotSubmitAnotherTaskWhileOneIsPending() {
     Queue<Runnable> tasks = new ArrayDeque<>();
-    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4);
+    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4, System::nanoTime);
     AtomicInteger runCount = new AtomicInteger();
     for (int i = 0; i < 100; i++) {
       manualCompletions.add(runCount::incrementAndGet);
@@ -95,9 +102,47 @@ class CompletionsTest {
   }
 
   @Test
+  void burstOfRepliesUsesOneWorkerUnlessItsWindowTimesOut() throws Exception {
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    Completions batching = new Completions(tasks::add, tasks::add, 4, () -> 0);
+    batching.add(() -> {});
+    tasks.remove().run();
+    AtomicInteger runCount = new AtomicInteger();
+    Runnable addBurst =
+        () -> IntStream.range(0, 10).forEach(i -> batching.addReply(runCount::incrementAndGet));
+    LinkLoops loops = LinkLoops.start("node", 1);
+    try {
+      // The worker runs on the event loop, so that the window cannot time out.
+      Runnable runBurst =
+          () -> {
+            addBurst.run();
+            DeferredWakeUps.resume(DeferredWakeUps.suspend());
+            tasks.remove().run();
+          };
+      loops.next().submit(runBurst).get(10, TimeUnit.SECONDS);
+      assertThat(runCount).hasValue(10);
+      assertThat(tasks).isEmpty();
+
+      CountDownLatch release = new CountDownLatch(1);
+      Runnable addBlockingBurst =
+          () -> {
+            batching.addReply(() -> await(release));
+            addBurst.run();
+          };
+      loops.next().execute(addBlockingBurst);
+      pool.execute(tasks.poll(10, TimeUnit.SECONDS));
+      tasks.poll(10, TimeUnit.SECONDS).run();
+      assertThat(runCount).hasValue(20);
+      release.countDown();
+    } finally {
+      assertThat(loops.shutdown(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
   void throwingCallbackDoesNotAffectOthers() {
     Queue<Runnable> tasks = new ArrayDeque<>();
-    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4);
+    Completions manualCompletions = new Completions(tasks::add, tasks::add, 4, System::nanoTime);
     AtomicInteger runCount = new AtomicInteger();
     manualCompletions.add(
         () -> {
@@ -121,7 +166,8 @@ class CompletionsTest {
           throw new RejectedExecutionException("shut down");
         };
     AtomicInteger runCount = new AtomicInteger();
-    new Completions(rejectingExecutor, rejectingExecutor, 4).add(runCount::incrementAndGet);
+    new Completions(rejectingExecutor, rejectingExecutor, 4, System::nanoTime)
+        .add(runCount::incrementAndGet);
     assertThat(runCount).hasValue(1);
   }
 

@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
@@ -44,12 +45,22 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   protected Behavior<C> runCall(
       Object token, TypedActorContext<?> context, ReceiveTarget<C> target) {
     instance.scheduler().onTokenReceived();
-    return runNext(context, target);
+    BatchWindow window = instance.scheduler().window();
+    if (!window.isOpen()) {
+      return runNext(context, target);
+    }
+    window.enter();
+    try {
+      return runNext(context, target);
+    } finally {
+      window.leave();
+    }
   }
 
   @Override
   protected void defer(Object token) {
     instance.scheduler().onTokenReceived();
+    instance.scheduler().window().close();
     tokenDropped = true;
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
+import io.actormesh.runtime.link.DeferredWakeUps;
 import io.netty.channel.EventLoop;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -61,11 +62,13 @@ final class MonitoredLoop {
     public void run() {
       thread = Thread.currentThread();
       threadId = thread.getId();
+      DeferredWakeUps suspended = DeferredWakeUps.suspend();
       monitoredLoop.running = this;
       try {
         task.run();
       } finally {
         monitoredLoop.running = null;
+        DeferredWakeUps.resume(suspended);
       }
     }
 

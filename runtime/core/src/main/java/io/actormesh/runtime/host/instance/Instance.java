@@ -178,19 +178,19 @@ public final class Instance<C> {
       unavailable = checkStreamLimit();
     }
     HostedCall<C> call = new HostedCall<>(inbound, operation, this);
-    Refusal refusal = unavailable == null ? tryAdmit(call) : unavailable;
+    long now = nowNanos();
+    Refusal refusal = unavailable == null ? tryAdmit(call, now) : unavailable;
     if (refusal == null) {
       call.takeMessage();
-      enqueue(call);
+      enqueue(call, now);
       return;
     }
     observer.onRejected(refusal.reason(), inbound.priority());
-    traceRejected(inbound, nowNanos() - inbound.arrivedNanos(), refusal);
+    traceRejected(inbound, now - inbound.arrivedNanos(), refusal);
     RefusalMessages.reject(inbound, refusal, loadReport());
   }
 
-  private @Nullable Refusal tryAdmit(HostedCall<C> call) {
-    long now = nowNanos();
+  private @Nullable Refusal tryAdmit(HostedCall<C> call, long now) {
     Refusal limitRejection = service.limits().tryAcquire(call, service.policy().throttle(), now);
     if (limitRejection != null) {
       return limitRejection;
@@ -210,7 +210,7 @@ public final class Instance<C> {
     }
   }
 
-  private void enqueue(HostedCall<C> call) {
+  private void enqueue(HostedCall<C> call, long now) {
     load.onQueued(call.arrivedNanos());
     openCalls.add(call);
     queue.add(call);
@@ -227,7 +227,7 @@ public final class Instance<C> {
       call.listenForCancellation();
     }
     service.host().sweeper().arm();
-    tokens.issue();
+    tokens.onQueued(call, now);
   }
 
   private @Nullable Refusal checkStreamLimit() {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter.Outcome;
@@ -47,6 +48,11 @@ public final class InstanceScheduler<C> {
   /** Records that the actor has taken a token from its mailbox. */
   public void onTokenReceived() {
     tokens.onReceived();
+  }
+
+  /** Returns the window in which the replies to a burst of calls are collected. */
+  public BatchWindow window() {
+    return tokens.window();
   }
 
   /** Starts and returns the next queued call, or returns null if no call can run. */
@@ -155,7 +161,10 @@ public final class InstanceScheduler<C> {
    */
   public void onTokenProcessed(@Nullable HostedCall<C> call) {
     if (call != null) {
-      recordRunTime(call);
+      window().recordRunTime(recordRunTime(call), 1);
+    }
+    if (window().isOpen() && tokens.runnableCalls() == 0) {
+      window().close();
     }
     tokens.issue();
   }
@@ -175,6 +184,7 @@ public final class InstanceScheduler<C> {
    */
   public boolean sweep(long now) {
     if (load.queue().calls() == 0 && load.permits().inFlight() == 0) {
+      window().close();
       return false;
     }
     tokens.resume();

@@ -1,6 +1,9 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.link.BatchWindow;
+import io.actormesh.runtime.link.DeferredWakeUps;
+import io.actormesh.runtime.policy.ExecutionModel;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,8 @@ final class TokenIssuer {
 
   private final ServiceContext service;
   private final InstanceLoad load;
+  private final BatchWindow window = new BatchWindow(() -> {});
+  private final Runnable issueBurst = this::issueBurst;
   private volatile @Nullable RunTokens tokens;
   private volatile boolean paused;
 
@@ -38,13 +43,50 @@ final class TokenIssuer {
     }
   }
 
+  /** Returns the window in which the replies to a burst of calls are collected. */
+  BatchWindow window() {
+    return window;
+  }
+
+  /**
+   * Issues a token for a call that has just been queued. An event loop first queues the other calls
+   * that it has read, so that a burst wakes the actor's thread only once.
+   */
+  void onQueued(HostedCall<?> call, long nowNanos) {
+    // The token of a one-way call must be in the mailbox by the time the caller sends the actor
+    // another message. Keyed services batch their deliveries themselves.
+    if (call.promised()
+        || service.keyed()
+        || service.policy().execution() != ExecutionModel.DISPATCHER) {
+      issue();
+    } else {
+      DeferredWakeUps.submit(issueBurst, nowNanos);
+    }
+  }
+
+  private void issueBurst() {
+    int calls = runnableCalls();
+    window.openFor(calls);
+    RunTokens current = tokens;
+    for (int missing = current == null ? 0 : calls - current.outstanding();
+        missing > 0;
+        missing--) {
+      issue();
+    }
+  }
+
+  /** Returns the number of queued calls for which a permit is available. */
+  int runnableCalls() {
+    return Math.min(load.queue().calls(), load.permits().free());
+  }
+
   /** Issues one token if more calls can run than there are outstanding tokens. */
   void issue() {
     RunTokens current = tokens;
     if (current == null) {
       return;
     }
-    int runnable = Math.min(load.queue().calls(), load.permits().free());
+    int runnable = runnableCalls();
     // The parent actor of a keyed service claims many calls per token, so one token is sufficient.
     int target = service.keyed() ? Math.min(1, runnable) : runnable;
     // The lease is checked last, because that check reads the clock.
@@ -55,10 +97,13 @@ final class TokenIssuer {
 
   /**
    * Issues a token that was withheld because this node did not hold the lease. The deadline sweep
-   * calls this periodically, because there is no notification when the lease is regained.
+   * calls this periodically, because there is no notification when the lease is regained. It also
+   * takes over the deferred work of an event loop that is blocked or has terminated.
    */
   void resume() {
-    if (paused) {
+    window.close();
+    RunTokens current = tokens;
+    if (paused || (current != null && current.outstanding() == 0)) {
       issue();
     }
   }
