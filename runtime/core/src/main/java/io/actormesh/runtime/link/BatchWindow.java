@@ -99,10 +99,14 @@ public final class BatchWindow {
     }
   }
 
-  /** Records the total run time of a number of tasks. */
+  /**
+   * Records the total run time of a number of tasks. An outlier, such as a GC pause or a thread
+   * preemption, counts only up to the timeout, because it cannot delay a write for longer.
+   */
   public void recordRunTime(long nanos, long tasks) {
+    long sample = Math.min(nanos, TIMEOUT_NANOS + tasks * SLOW_NANOS);
     long mean = meanNanos.getOpaque();
-    meanNanos.setOpaque((mean * MEAN_WINDOW_SIZE + nanos) / (MEAN_WINDOW_SIZE + tasks));
+    meanNanos.setOpaque((mean * MEAN_WINDOW_SIZE + sample) / (MEAN_WINDOW_SIZE + tasks));
   }
 
   private final class Timer implements Runnable {

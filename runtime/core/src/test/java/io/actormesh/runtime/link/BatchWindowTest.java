@@ -66,9 +66,21 @@ class BatchWindowTest {
         () -> {
           window.openFor(BURST - 1);
           assertThat(window.isOpen()).isFalse();
-          window.recordRunTime(Duration.ofMillis(100).toNanos(), 1);
+          for (int i = 0; i < 100; i++) {
+            window.recordRunTime(Duration.ofMillis(1).toNanos(), 1);
+          }
           window.openFor(BURST);
           assertThat(window.isOpen()).isFalse();
+        });
+  }
+
+  @Test
+  void opensAfterASinglePause() throws Exception {
+    window.recordRunTime(Duration.ofSeconds(1).toNanos(), 1);
+    onLoop(
+        () -> {
+          window.openFor(BURST);
+          assertThat(window.isOpen()).isTrue();
         });
   }
 
