@@ -95,11 +95,10 @@ public final class AdaptiveLimit implements Limit {
         window.restart(nowNanos - latencyNanos);
       }
       window.add(outcome, work.waitedNanos(), latencyNanos, inFlight, nowNanos);
-      long remainingNanos = work.timeLeftNanos(nowNanos);
-      if (remainingNanos < 0) {
-        window.markDeadlineMissed();
-      } else if (outcome == Outcome.SUCCESS && remainingNanos > latencyNanos) {
-        window.markEarlyCompletion();
+      window.recordTimeLeft(outcome, work.timeLeftNanos(nowNanos));
+      double interim = rule.onCompletion(fractionalLimit, window);
+      if (interim != fractionalLimit) {
+        set(interim);
       }
       if (isWindowComplete()) {
         updateLimit(nowNanos);

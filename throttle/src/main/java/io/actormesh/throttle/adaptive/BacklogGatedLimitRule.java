@@ -10,10 +10,11 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <ul>
  *   <li>Inputs: the {@link Window}s of completed requests.
- *   <li>States: initially inactive, with no limit. The rule becomes active when a standing queue
- *       has lasted 500 ms and either the peak concurrency has exceeded {@code 1.1 * previousPeak +
- *       3} in two consecutive windows or the server has run out of capacity. It becomes inactive
- *       again when the limit has not been reached for 1 second.
+ *   <li>States: initially inactive, with no limit. The rule becomes active when {@link
+ *       SurgeDetector} or {@link DownstreamQueueEstimator} detects an overload, or when a standing
+ *       queue has lasted 500 ms and either the peak concurrency has exceeded {@code 1.1 *
+ *       previousPeak + 3} in two consecutive windows or the server has run out of capacity. It
+ *       becomes inactive again when the limit has not been reached for 1 second.
  * </ul>
  *
  * <p>The constants were tuned with {@code HostSimulationTest} and {@code
@@ -44,6 +45,7 @@ public final class BacklogGatedLimitRule implements LimitRule {
   private final LimitRule delegate;
   private final DownstreamQueueEstimator downstream = new DownstreamQueueEstimator();
   private final LimitProbe probe = new LimitProbe(downstream::resetBaseline);
+  private final SurgeDetector surges = new SurgeDetector();
   private boolean active;
 
   /** The time since the limit was last reached. Used only while the rule is active. */
@@ -87,8 +89,11 @@ public final class BacklogGatedLimitRule implements LimitRule {
         active ? !shouldDeactivate(limit, window) : isBacklogGrowing(window) || downstreamQueue;
     if (!active) {
       downstream.reset();
+      probe.reset();
+      surges.updateBaseline(window, downstream.usualProcessingNanos());
       return Double.MAX_VALUE;
     }
+    surges.reset(window);
     if (downstreamQueue) {
       double probeLimit = probe.next(current, window);
       if (probeLimit > 0) {
@@ -96,11 +101,27 @@ public final class BacklogGatedLimitRule implements LimitRule {
       }
       window.addDownstreamDelay(downstream.queueTimeNanos(window));
     }
-    double next = delegate.next(current, window);
+    double next = Math.max(delegate.next(current, window), downstream.minConcurrency(window));
     // The limit is not raised while the number of requests in flight stays below it. Otherwise, the
     // limit could grow enough to admit a large burst, and the resulting backlog would make later
     // requests miss their deadlines.
     return belowLimitNanos > 0 ? Math.min(current, next) : next;
+  }
+
+  /**
+   * Activates the limit if the sample confirms a surge. The first limit is the concurrency that the
+   * server needs at its estimated capacity, plus the target queue length.
+   */
+  @Override
+  public double onCompletion(double limit, Window window) {
+    if (active || !surges.detectOverload(window)) {
+      return limit;
+    }
+    activate();
+    double capacity = surges.capacity();
+    downstream.confirm(capacity);
+    double needed = capacity * downstream.usualProcessingNanos();
+    return Math.min(limit, needed + QueueDelay.targetLength(capacity));
   }
 
   /**
@@ -110,10 +131,14 @@ public final class BacklogGatedLimitRule implements LimitRule {
    */
   @Override
   public double late(double limit, int maxTimelyRequests) {
+    activate();
+    return Math.min(limit, maxTimelyRequests / 2.0);
+  }
+
+  private void activate() {
     active = true;
     belowLimitNanos = 0;
     resetBacklog();
-    return Math.min(limit, maxTimelyRequests / 2.0);
   }
 
   /** Returns whether the number of requests in flight has stayed below the limit for 1 second. */

@@ -14,6 +14,9 @@ import java.util.function.Consumer;
  *   <li>States: the probe first waits for 4 throughput measurements, each covering at least 1
  *       second and 50 requests. It then raises the limit, waits until the requests admitted under
  *       the previous limit have completed, and measures the throughput again.
+ *   <li>Backoff: a probe that fails only adds latency, so the wait doubles after each failure, up
+ *       to 32 measurements. It returns to 4 if the throughput falls by 20%. After a success, the
+ *       next probe follows after one measurement.
  * </ul>
  *
  * <p>The constants were tuned with {@code DownstreamQueueSimulationTest}.
@@ -26,8 +29,12 @@ final class LimitProbe {
   /** The minimum number of completed requests in a measurement. */
   private static final int MIN_SAMPLES = 50;
 
-  /** The number of throughput measurements between two attempts to raise the limit. */
-  private static final int MEASUREMENTS_BETWEEN_PROBES = 4;
+  // The wait between two probes, in throughput measurements.
+  private static final int INITIAL_WAIT = 4;
+  private static final int MAX_WAIT = 32;
+
+  /** The fraction of the throughput before the last probe below which the backoff is reset. */
+  private static final double SLOWDOWN_FRACTION = 0.8;
 
   /** The factor by which the throughput must increase for the raised limit to be kept. */
   private static final double MIN_GAIN = 1.1;
@@ -45,6 +52,7 @@ final class LimitProbe {
 
   private double settlingNanos;
   private int measurementsSinceProbe;
+  private int wait = INITIAL_WAIT;
 
   // These fields hold the duration and request count of two throughput measurements: the current
   // measurement and the last one before the limit was raised.
@@ -83,14 +91,30 @@ final class LimitProbe {
       return isRunning() ? limit : 0;
     }
     double next =
-        isRunning()
-            ? finishProbe(limit, window)
-            : ++measurementsSinceProbe < MEASUREMENTS_BETWEEN_PROBES
-                ? 0
-                : startProbe(limit, window);
+        isRunning() ? finishProbe(limit, window) : isProbeDue() ? startProbe(limit, window) : 0;
     elapsedNanos = 0;
     completions = 0;
     return next;
+  }
+
+  /** Discards the state of an overload that has ended, including a running probe. */
+  void reset() {
+    originalLimit = 0;
+    settlingNanos = 0;
+    measurementsSinceProbe = 0;
+    wait = INITIAL_WAIT;
+    elapsedNanos = 0;
+    completions = 0;
+  }
+
+  private boolean isProbeDue() {
+    if (wait > INITIAL_WAIT
+        && completions / elapsedNanos < SLOWDOWN_FRACTION * baselineCompletions / baselineNanos) {
+      wait = INITIAL_WAIT;
+      // One more measurement is taken, because this one may include the time before the slowdown.
+      measurementsSinceProbe = INITIAL_WAIT - 2;
+    }
+    return ++measurementsSinceProbe >= wait;
   }
 
   private double startProbe(double limit, Window window) {
@@ -107,8 +131,10 @@ final class LimitProbe {
     measurementsSinceProbe = 0;
     settlingNanos = window.meanTookNanos();
     if (!throughputIncreased()) {
+      wait = Math.min(MAX_WAIT, Math.max(INITIAL_WAIT, 2 * wait));
       return original;
     }
+    wait = 1;
     onSuccess.accept(window);
     return limit;
   }

@@ -42,7 +42,7 @@ public final class QueueDelay implements LimitRule {
    * The throughput elasticity (percent of throughput gained per percent of added concurrency) below
    * which the limit is reduced.
    */
-  private static final double MIN_ELASTICITY = 0.1;
+  private static final double MIN_ELASTICITY = 0.06;
 
   /**
    * The server's own queue is considered the bottleneck if requests spend more than this fraction
@@ -69,7 +69,7 @@ public final class QueueDelay implements LimitRule {
       return limit / 2;
     }
     double standing = standingLength(window);
-    double target = targetLength(window);
+    double target = targetLength(window.throughput());
     if (standing > target) {
       double processing = window.throughput() * (window.meanTookNanos() - window.meanWaitedNanos());
       return processing + target;
@@ -93,7 +93,7 @@ public final class QueueDelay implements LimitRule {
 
   /** Returns whether the standing queue in the window exceeded the target length. */
   static boolean hasStandingQueue(Window window) {
-    return standingLength(window) > targetLength(window);
+    return standingLength(window) > targetLength(window.throughput());
   }
 
   /**
@@ -104,9 +104,9 @@ public final class QueueDelay implements LimitRule {
     return window.throughput() * window.leastWaitedNanos();
   }
 
-  /** Returns the target queue length. */
-  private static double targetLength(Window window) {
-    return Math.max(MIN_TARGET_LENGTH, window.throughput() * TARGET_NANOS);
+  /** Returns the target queue length at the given number of requests per nanosecond. */
+  static double targetLength(double throughput) {
+    return Math.max(MIN_TARGET_LENGTH, throughput * TARGET_NANOS);
   }
 
   private static boolean isQueueBottleneck(Window window) {
