@@ -31,6 +31,12 @@
       <artifactId>concurrency-limits-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The retry storm simulation uses the router's retry budget. -->
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-router</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

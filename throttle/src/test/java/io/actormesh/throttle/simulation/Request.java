@@ -6,10 +6,19 @@ import io.actormesh.throttle.Work;
 final class Request implements Work {
   final long arrived;
   final long serviceTime;
-  private final long deadline;
+  final long deadline;
   long waited;
   long completionTime;
   double progress;
+
+  /** The number of this attempt, starting at 1. */
+  int attempt = 1;
+
+  /** Whether the server rejected the request instead of processing it. */
+  boolean rejected;
+
+  /** Whether the caller has received a response or has timed out. */
+  boolean settled;
 
   Request(long arrived, long serviceTime, long deadline) {
     this.arrived = arrived;

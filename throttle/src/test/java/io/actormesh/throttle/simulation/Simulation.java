@@ -22,6 +22,9 @@ final class Simulation {
   /** Generates the service time of a request in nanoseconds. May be changed between runs. */
   ToLongFunction<Random> serviceTime;
 
+  /** The retry behavior of the callers. By default, they do not retry. */
+  Retries retries = new Retries(1, null, 0);
+
   private final long deadline;
   private final Random random;
   private long now;
@@ -64,15 +67,19 @@ final class Simulation {
     long next = now + interarrivalNanos(perSecond.applyAsDouble(0));
     while (true) {
       long completionTime = server.nextCompletionTime();
-      if (Math.min(completionTime, next) >= end) {
+      long retryTime = retries.nextEventTime();
+      if (Math.min(Math.min(completionTime, retryTime), next) >= end) {
         break;
       }
-      if (completionTime <= next) {
+      if (retryTime < Math.min(completionTime, next)) {
+        now = retryTime;
+        retries.onNextEvent(this::arrive);
+      } else if (completionTime <= next) {
         now = completionTime;
         onCompleted(server.completeNext());
       } else {
         now = next;
-        arrive();
+        arrive(1);
         next = now + interarrivalNanos(perSecond.applyAsDouble(now - start));
       }
     }
@@ -84,18 +91,27 @@ final class Simulation {
     return (long) (-Math.log(1 - random.nextDouble()) / perSecond * 1e9);
   }
 
-  private void arrive() {
+  private void arrive(int attempt) {
     offered++;
     Request request = new Request(now, serviceTime.applyAsLong(random), now + deadline);
+    request.attempt = attempt;
+    retries.onSent(request);
     if (limiter.tryAcquire(request, now).admitted()) {
       server.accept(request, now);
     } else {
       rejected++;
+      retries.onRejected(request, now);
     }
   }
 
   private void onCompleted(Request request) {
     limiter.release(request, Outcome.SUCCESS, request.arrived, now);
+    if (request.rejected) {
+      rejected++;
+      retries.onRejected(request, now);
+      return;
+    }
+    retries.onCompleted(request, now);
     long latency = now - request.arrived;
     if (latency > deadline) {
       late++;

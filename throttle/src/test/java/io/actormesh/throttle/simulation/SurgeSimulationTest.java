@@ -1,0 +1,158 @@
+package io.actormesh.throttle.simulation;
+
+import static io.actormesh.throttle.simulation.QueueLocation.CAPACITY;
+import static io.actormesh.throttle.simulation.QueueLocation.SERVICE_TIME;
+import static io.actormesh.throttle.simulation.Simulation.MILLI;
+import static io.actormesh.throttle.simulation.Simulation.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.throttle.simulation.RetryStorm.Protection;
+import io.actormesh.throttle.simulation.Simulation.Result;
+import java.util.Random;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests how an instance's queue and default limit tell a surge from harmless changes. */
+class SurgeSimulationTest {
+
+  private static final int SEEDS = 5;
+
+  /** The service times of a dependency that has become slower but has no contention. */
+  enum Slowdown {
+    CONSTANT,
+    EXPONENTIAL,
+    LOG_NORMAL,
+    UNIFORM,
+    BIMODAL;
+
+    long serviceTime(Random random) {
+      return switch (this) {
+        case CONSTANT -> 150 * MILLI;
+        case EXPONENTIAL -> (long) (100 * MILLI * random.nextExponential());
+        case LOG_NORMAL -> (long) (120 * MILLI * Math.exp(0.6 * random.nextGaussian()));
+        case UNIFORM -> random.nextLong(20 * MILLI, 450 * MILLI);
+        case BIMODAL -> random.nextBoolean() ? 20 * MILLI : 480 * MILLI;
+      };
+    }
+  }
+
+  private static Simulation atHalfLoad(Simulation simulation) {
+    simulation.run(10 * SECOND, t -> CAPACITY / 2);
+    return simulation;
+  }
+
+  private static Simulation withoutContention(long seed) {
+    Server server = new InstanceServer(InstanceServer.DEFAULT_MAX_RUNNING, Server.pool(1_000_000));
+    return QueueLocation.simulation(server, QueueLocation.noLimit(), seed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INSTANCE, 1.3, 55",
+    "INSTANCE, 5, 50",
+    "POOL, 1.3, 55",
+    "POOL, 2, 75",
+    "SHARED_CPU, 1.3, 85",
+    "SHARED_CPU, 2, 150",
+    "SHARED_CPU, 5, 150"
+  })
+  void tailLatencyStaysLowInFirstMinute(QueueLocation location, double load, double maxP99) {
+    Result result = atHalfLoad(location.behindInstance(1)).run(60 * SECOND, t -> CAPACITY * load);
+    assertThat(result.goodput() / CAPACITY).isGreaterThan(0.97);
+    assertThat(result.p99()).isLessThan(maxP99);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 50", "4, 100", "3, 200", "2, 250", "1.3, 250"})
+  void admitsShortBurst(double load, int millis) {
+    for (QueueLocation location : QueueLocation.values()) {
+      for (int seed = 1; seed <= SEEDS; seed++) {
+        for (double base : new double[] {0.1, 0.5}) {
+          Simulation simulation = location.behindInstance(seed);
+          simulation.run(5 * SECOND, t -> CAPACITY * base);
+          Result result =
+              simulation.run(2 * SECOND, t -> CAPACITY * (t < millis * MILLI ? load : base));
+          assertThat(result.rejected()).as("%s, seed %d, base %s", location, seed, base).isZero();
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(QueueLocation.class)
+  void admitsRiseInLoadBelowCapacity(QueueLocation location) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Simulation simulation = atHalfLoad(location.behindInstance(seed));
+      assertThat(simulation.run(20 * SECOND, t -> CAPACITY * 0.9).rejected()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Slowdown.class)
+  void slowerDependencyIsNotOverloadEvenIfLoadRises(Slowdown slowdown) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      for (double load : new double[] {0.5, 1, 2}) {
+        Simulation simulation = atHalfLoad(withoutContention(seed));
+        simulation.serviceTime = slowdown::serviceTime;
+        Result result = simulation.run(3 * SECOND, t -> CAPACITY * load);
+        assertThat(result.rejected()).as("seed %d, load %s", seed, load).isZero();
+      }
+    }
+  }
+
+  /** Verifies a slowdown that gets worse for 2 seconds, which looks like a growing queue. */
+  @ParameterizedTest
+  @CsvSource({"1", "2", "3"})
+  void graduallySlowerDependencyIsNotOverload(long seed) {
+    Simulation simulation = atHalfLoad(withoutContention(seed));
+    for (int step = 1; step <= 40; step++) {
+      long serviceTime = step * SERVICE_TIME;
+      simulation.serviceTime = random -> serviceTime;
+      assertThat(simulation.run(50 * MILLI, t -> CAPACITY / 2).rejected()).isZero();
+    }
+  }
+
+  /** Verifies a pause after which all requests that arrived in the meantime complete at once. */
+  @ParameterizedTest
+  @CsvSource({"200, 0.5", "800, 0.5", "400, 1.5"})
+  void pauseIsNotOverload(int millis, double load) {
+    Simulation simulation = atHalfLoad(withoutContention(1));
+    ToLongFunction<Random> usual = simulation.serviceTime;
+    for (int left = millis; left > -1000; left -= 10) {
+      long pause = Math.max(0, left) * MILLI;
+      simulation.serviceTime = random -> pause + usual.applyAsLong(random);
+      assertThat(simulation.run(10 * MILLI, t -> CAPACITY * load).rejected()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2", "3"})
+  void coldJvmUnderRisingLoadIsNotOverload(long seed) {
+    Simulation simulation = withoutContention(seed);
+    ToLongFunction<Random> warm = simulation.serviceTime;
+    for (int step = 1; step <= 20; step++) {
+      int slowdown = 20 / step;
+      double rate = CAPACITY * step / 10;
+      simulation.serviceTime = random -> slowdown * warm.applyAsLong(random);
+      assertThat(simulation.run(SECOND / 2, t -> rate).rejected()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(QueueLocation.class)
+  void limitIsRemovedAfterSurge(QueueLocation location) {
+    Simulation simulation = atHalfLoad(location.behindInstance(1));
+    assertThat(simulation.run(5 * SECOND, t -> CAPACITY * 2).rejected()).isPositive();
+    simulation.run(5 * SECOND, t -> CAPACITY * 0.8);
+    assertThat(simulation.run(5 * SECOND, t -> CAPACITY * 0.8).rejected()).isZero();
+  }
+
+  @ParameterizedTest
+  @EnumSource(QueueLocation.class)
+  void retryStormEndsWithItsTriggerOnlyWithProtection(QueueLocation location) {
+    assertThat(RetryStorm.run(location, Protection.ALL, 1).recoverySeconds()).isLessThan(3);
+    assertThat(RetryStorm.run(location, Protection.NONE, 1).recoverySeconds()).isInfinite();
+  }
+}
