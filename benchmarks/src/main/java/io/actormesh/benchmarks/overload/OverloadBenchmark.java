@@ -11,8 +11,8 @@ import java.util.Map;
  * Measures goodput and latency when the load exceeds a service's capacity, with and without limits,
  * and prints the results as Markdown tables.
  *
- * <p>Arguments: the tables to print, any of {@code levels}, {@code step}, {@code classes} and
- * {@code callers} (default all).
+ * <p>Arguments: the tables to print, any of {@code levels}, {@code step}, {@code downstream},
+ * {@code classes} and {@code callers} (default all).
  */
 public final class OverloadBenchmark {
 
@@ -35,6 +35,7 @@ public final class OverloadBenchmark {
     Map<String, Table> tables = new LinkedHashMap<>();
     tables.put("levels", benchmark::levels);
     tables.put("step", benchmark::step);
+    tables.put("downstream", benchmark::downstream);
     tables.put("classes", benchmark::classes);
     tables.put("callers", benchmark::callers);
     if (arguments.length > 0) {
@@ -75,6 +76,20 @@ public final class OverloadBenchmark {
           step.goodput(1, 1.5),
           step.goodput(1.5, 2),
           step.goodput(2, OverloadScenarios.SECONDS));
+    }
+  }
+
+  private void downstream() throws Exception {
+    header("× capacity", "goodput %", "p50 ms", "p99 ms", "max ms");
+    for (double loadFactor : new double[] {1.5, 3}) {
+      Step step = scenarios.downstreamStep(loadFactor);
+      ClientOutcomes added = step.all().get(1);
+      row(
+          String.valueOf(loadFactor),
+          step.goodput(0, OverloadScenarios.FIRST_MINUTE_SECONDS),
+          added.servedMillis(50),
+          added.servedMillis(99),
+          added.servedMillis(100));
     }
   }
 

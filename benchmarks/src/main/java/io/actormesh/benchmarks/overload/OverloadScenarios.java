@@ -10,6 +10,9 @@ final class OverloadScenarios implements AutoCloseable {
   /** The duration of the load in a scenario. */
   static final double SECONDS = 7;
 
+  /** The duration of the overload in {@link #downstreamStep}. */
+  static final double FIRST_MINUTE_SECONDS = 60;
+
   /**
    * The duration of the normal load before a sudden load increase. It is long enough for the
    * limiters to recover from the previous overload.
@@ -68,10 +71,26 @@ final class OverloadScenarios implements AutoCloseable {
 
   /** Runs a load that jumps from half the capacity to three times the capacity. */
   Step step(String service) throws Exception {
+    return step(service, 3, SECONDS);
+  }
+
+  /**
+   * Runs a load that jumps from half the capacity to the given multiple, against the service whose
+   * calls queue downstream.
+   */
+  Step downstreamStep(double loadFactor) throws Exception {
+    String service = FixedCapacityService.PLAIN.name();
+    // The instances learn the usual latency and request rate from this load.
+    var unused = level(service, 0.5);
+    return step(service, loadFactor, FIRST_MINUTE_SECONDS);
+  }
+
+  private Step step(String service, double loadFactor, double seconds) throws Exception {
     LoadProfile baseLoad = load(service, Map.of(), 0.5);
     LoadProfile extraLoad =
-        new LoadProfile(service, Map.of(), 2.5 * OverloadCluster.CAPACITY, RECOVERY_SECONDS);
-    return new Step(cluster.run(RECOVERY_SECONDS + SECONDS, baseLoad, extraLoad).outcomes());
+        new LoadProfile(
+            service, Map.of(), (loadFactor - 0.5) * OverloadCluster.CAPACITY, RECOVERY_SECONDS);
+    return new Step(cluster.run(RECOVERY_SECONDS + seconds, baseLoad, extraLoad).outcomes());
   }
 
   /**
