@@ -109,7 +109,7 @@ final class LimitComparison {
       }
     }
     table.print(location.description + ": goodput, and p99 of the responses that met the timeout");
-    chart.write("overload-" + location.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    chart.write("tail-overload-" + location.name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
   private static void printBursts(QueueLocation location) {

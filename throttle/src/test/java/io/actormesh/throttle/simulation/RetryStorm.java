@@ -107,7 +107,7 @@ record RetryStorm(List<Result> seconds) {
       }
       table.print("Retry storm. " + location.description);
       if (location == QueueLocation.INSTANCE) {
-        chart.write("retry-storm");
+        chart.write("tail-retry-storm");
       }
     }
   }
