@@ -8,6 +8,7 @@ import io.actormesh.runtime.node.MeshNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -64,9 +65,19 @@ final class OverloadCluster implements AutoCloseable {
 
   /**
    * Runs the load profiles concurrently for the given number of seconds and waits until all
-   * requests have completed.
+   * requests have completed. Measures the heap at the end, which forces a full GC on each node.
    */
   RunResult run(double seconds, LoadProfile... profiles) throws Exception {
+    return run(seconds, this::heapMib, profiles);
+  }
+
+  /** Runs the load profiles like {@link #run(double, LoadProfile...)}, without forcing a GC. */
+  List<ClientOutcomes> runWithoutGc(double seconds, LoadProfile... profiles) throws Exception {
+    return run(seconds, () -> Double.NaN, profiles).outcomes();
+  }
+
+  private RunResult run(double seconds, Callable<Double> heapMib, LoadProfile[] profiles)
+      throws Exception {
     List<ClientOutcomes> outcomes = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (LoadProfile load : profiles) {
@@ -78,7 +89,7 @@ final class OverloadCluster implements AutoCloseable {
     }
     long remainingNanos = outcomes.get(0).startNanos() + (long) (seconds * 1e9) - System.nanoTime();
     TimeUnit.NANOSECONDS.sleep(remainingNanos);
-    double heap = heapMib();
+    double heap = heapMib.call();
     for (Thread thread : threads) {
       thread.join();
     }

@@ -35,7 +35,7 @@ final class OverloadScenarios implements AutoCloseable {
   static OverloadScenarios start() throws Exception {
     OverloadScenarios scenarios = new OverloadScenarios(OverloadCluster.start());
     for (double loadFactor : new double[] {1, 5, 10}) {
-      var unused = scenarios.level(FixedCapacityService.GUARDED.name(), loadFactor);
+      scenarios.warmUp(FixedCapacityService.GUARDED.name(), loadFactor);
     }
     return scenarios;
   }
@@ -64,6 +64,10 @@ final class OverloadScenarios implements AutoCloseable {
     return 100 * goodput / OverloadCluster.CAPACITY;
   }
 
+  private void warmUp(String service, double loadFactor) throws Exception {
+    var unused = cluster.runWithoutGc(SECONDS, load(service, Map.of(), loadFactor));
+  }
+
   /** Runs a constant load at the given multiple of capacity. */
   RunResult level(String service, double loadFactor) throws Exception {
     return cluster.run(SECONDS, load(service, Map.of(), loadFactor));
@@ -81,7 +85,7 @@ final class OverloadScenarios implements AutoCloseable {
   Step downstreamStep(double loadFactor) throws Exception {
     String service = FixedCapacityService.PLAIN.name();
     // The instances learn the usual latency and request rate from this load.
-    var unused = level(service, 0.5);
+    warmUp(service, 0.5);
     return step(service, loadFactor, FIRST_MINUTE_SECONDS);
   }
 
@@ -90,7 +94,7 @@ final class OverloadScenarios implements AutoCloseable {
     LoadProfile extraLoad =
         new LoadProfile(
             service, Map.of(), (loadFactor - 0.5) * OverloadCluster.CAPACITY, RECOVERY_SECONDS);
-    return new Step(cluster.run(RECOVERY_SECONDS + seconds, baseLoad, extraLoad).outcomes());
+    return new Step(cluster.runWithoutGc(RECOVERY_SECONDS + seconds, baseLoad, extraLoad));
   }
 
   /**
