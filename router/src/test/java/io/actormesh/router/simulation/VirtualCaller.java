@@ -23,9 +23,10 @@ final class VirtualCaller {
   private final List<VirtualServer> servers;
   private final ServiceBalancer balancer;
   private final Latencies latencies;
-  private final Picker picker;
   private final String zone;
   private final BitSet calledServers = new BitSet();
+  private Picker picker;
+  private double perSecond;
   private long attempts;
   private long crossZoneAttempts;
 
@@ -50,6 +51,15 @@ final class VirtualCaller {
     return count;
   }
 
+  void setPicker(Picker picker) {
+    this.picker = picker;
+  }
+
+  /** Changes the mean rate of open-loop traffic. */
+  void setRate(double perSecond) {
+    this.perSecond = perSecond;
+  }
+
   long attempts() {
     return attempts;
   }
@@ -61,11 +71,16 @@ final class VirtualCaller {
 
   /** Starts open-loop traffic: calls are sent at the given mean rate, regardless of replies. */
   void startOpenLoop(double perSecond) {
+    setRate(perSecond);
+    scheduleNextCall();
+  }
+
+  private void scheduleNextCall() {
     time.after(
         time.exponential(VirtualTime.SECOND / perSecond),
         () -> {
           new Call(() -> {}).attempt();
-          startOpenLoop(perSecond);
+          scheduleNextCall();
         });
   }
 
@@ -114,6 +129,7 @@ final class VirtualCaller {
       balancer.onAttemptCompleted(endpoint, result, now - sentNanos, 0, now);
       tried.add(endpoint);
       if (result != AttemptResult.ANSWERED
+          && result != VirtualServer.TIMED_OUT
           && tried.size() < Math.min(MAX_ATTEMPTS, servers.size())) {
         attempt();
       } else {

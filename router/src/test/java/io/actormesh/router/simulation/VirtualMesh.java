@@ -6,6 +6,7 @@ import io.actormesh.router.EndpointSet;
 import io.actormesh.router.NodeHealth.Contact;
 import io.actormesh.router.balance.BalanceSettings;
 import io.actormesh.router.balance.Balancers;
+import io.actormesh.router.balance.Picker;
 import io.actormesh.router.balance.TestEndpoints;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A virtual-time simulation of the servers of one service and the nodes that call them. It runs the
@@ -22,6 +24,11 @@ import java.util.stream.IntStream;
  * endpoint list, picker and load statistics.
  */
 public final class VirtualMesh {
+
+  /** A factory for a picker that exists only in the simulation. */
+  interface PickerFactory {
+    Picker create(VirtualTime time, List<VirtualServer> servers, List<Endpoint> endpoints);
+  }
 
   private static final int SLOTS = 4;
 
@@ -32,6 +39,7 @@ public final class VirtualMesh {
   private final List<Integer> weights;
   private final List<String> zones;
   private final List<VirtualCaller> callers = new ArrayList<>();
+  private @Nullable PickerFactory pickerFactory;
   private int joining = -1;
   private long joiningNanos;
 
@@ -73,6 +81,17 @@ public final class VirtualMesh {
   /** Creates a mesh with one server of weight 1 for each of the given zone names. */
   public static VirtualMesh inZones(BalanceSettings settings, String... zones) {
     return new VirtualMesh(settings, Collections.nCopies(zones.length, 1), List.of(zones));
+  }
+
+  /** Replaces the production picker in the callers that are added afterward. */
+  VirtualMesh withPicker(PickerFactory factory) {
+    pickerFactory = factory;
+    return this;
+  }
+
+  /** Changes the total rate of the callers, which must all be open-loop callers. */
+  void setOpenLoopRate(double perSecond) {
+    callers.forEach(caller -> caller.setRate(perSecond / callers.size()));
   }
 
   public VirtualTime time() {
@@ -171,6 +190,9 @@ public final class VirtualMesh {
             new EndpointSet(1, endpoints, locality),
             balancers.create(settings, VirtualMesh::group),
             latencies);
+    if (pickerFactory != null) {
+      caller.setPicker(pickerFactory.create(time, servers, endpoints));
+    }
     callers.add(caller);
     return caller;
   }

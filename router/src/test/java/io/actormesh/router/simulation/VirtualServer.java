@@ -3,6 +3,8 @@ package io.actormesh.router.simulation;
 import io.actormesh.router.AttemptResult;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated server that processes a fixed number of calls concurrently, one per slot, and queues
@@ -31,11 +33,20 @@ public final class VirtualServer {
 
   private record QueuedCall(ReplyListener listener, long sinceNanos) {}
 
-  private static final long NETWORK_DELAY_NANOS = 100 * VirtualTime.MICRO;
+  static final long NETWORK_DELAY_NANOS = 100 * VirtualTime.MICRO;
+
+  /** The result of a call that has exceeded its deadline. Such a call is not retried. */
+  static final AttemptResult TIMED_OUT = AttemptResult.LOST;
 
   private final VirtualTime time;
   private final int slots;
   private final Queue<QueuedCall> queue = new ArrayDeque<>();
+  private final PrequalLatencies prequalLatencies = new PrequalLatencies();
+  private @Nullable SharedCpu cpu;
+  private DoubleSupplier workNanos = () -> 0;
+  private long deadlineNanos = Long.MAX_VALUE / 2;
+  private boolean asynchronous;
+  private int callsOnNetwork;
   private int busySlots;
   private long pausedUntil;
   private double meanNanos = 5.0 * VirtualTime.MILLI;
@@ -91,6 +102,48 @@ public final class VirtualServer {
     return this;
   }
 
+  /** Cancels calls that are still queued, or still on a shared CPU, after the given time. */
+  VirtualServer withDeadline(long nanos) {
+    deadlineNanos = nanos;
+    return this;
+  }
+
+  /**
+   * Reports a utilization of 0. A real instance measures only its actor's thread, which is idle
+   * while the calls wait for a database or another thread pool.
+   */
+  VirtualServer withAsynchronousWork() {
+    asynchronous = true;
+    return this;
+  }
+
+  /** Runs the calls on a shared CPU, each with the CPU time that {@code work} returns. */
+  VirtualServer withSharedCpu(SharedCpu sharedCpu, DoubleSupplier work) {
+    cpu = sharedCpu;
+    workNanos = work;
+    return withAsynchronousWork();
+  }
+
+  /** Returns the number of calls that are running or queued. */
+  int calls() {
+    return busySlots + queue.size();
+  }
+
+  PrequalLatencies prequalLatencies() {
+    return prequalLatencies;
+  }
+
+  /**
+   * Returns a value proportional to the expected latency of one more call, for the oracle. Among
+   * servers with free capacity, the one with the lowest occupancy has a slightly lower cost.
+   */
+  double trueCost() {
+    double occupancy = (calls() + callsOnNetwork + 1) / (cpu == null ? slots : cpu.cores());
+    return meanNanos
+        * (Math.max(1, occupancy) + occupancy / 1000)
+        / Math.max(1e-9, 1 - failureRate);
+  }
+
   /** Pauses the server for the given time, like a GC pause. */
   public void pause(long nanos) {
     pausedUntil = time.nowNanos() + nanos;
@@ -106,12 +159,20 @@ public final class VirtualServer {
   }
 
   void send(ReplyListener listener) {
+    callsOnNetwork++;
     time.after(NETWORK_DELAY_NANOS, () -> arrive(listener));
   }
 
   private void arrive(ReplyListener listener) {
     attempts++;
-    accept(listener);
+    callsOnNetwork--;
+    int callsAtArrival = calls();
+    long arrivedNanos = time.nowNanos();
+    accept(
+        (result, report) -> {
+          prequalLatencies.add(callsAtArrival, time.nowNanos() - arrivedNanos);
+          listener.onReply(result, report);
+        });
   }
 
   private void accept(ReplyListener listener) {
@@ -126,6 +187,16 @@ public final class VirtualServer {
 
   private void serve(ReplyListener listener) {
     busySlots++;
+    if (cpu != null) {
+      cpu.start(
+          workNanos.getAsDouble(),
+          time.nowNanos() + deadlineNanos,
+          completed -> {
+            busySlots--;
+            reply(listener, completed ? AttemptResult.ANSWERED : TIMED_OUT);
+          });
+      return;
+    }
     long remainingPause = Math.max(0, pausedUntil - time.nowNanos());
     double cold = Math.max(0, coldCalls - finished) / (double) Math.max(1, coldCalls);
     long serviceNanos = remainingPause + time.exponential(meanNanos * Math.pow(coldSlowdown, cold));
@@ -142,6 +213,9 @@ public final class VirtualServer {
     finished++;
     updateUtilization(serviceNanos);
     reply(listener, AttemptResult.ANSWERED);
+    while (!queue.isEmpty() && time.nowNanos() - queue.element().sinceNanos() > deadlineNanos) {
+      reply(queue.remove().listener(), TIMED_OUT);
+    }
     if (!queue.isEmpty()) {
       serve(queue.remove().listener());
     }
@@ -160,8 +234,8 @@ public final class VirtualServer {
 
   private void reply(ReplyListener listener, AttemptResult result) {
     long age = queue.isEmpty() ? 0 : time.nowNanos() - queue.element().sinceNanos();
-    int calls = busySlots + queue.size();
-    Report report = new Report(calls, (int) (age / VirtualTime.MICRO), (int) (1000 * utilization));
+    int permille = asynchronous ? 0 : (int) (1000 * utilization);
+    Report report = new Report(calls(), (int) (age / VirtualTime.MICRO), permille);
     time.after(NETWORK_DELAY_NANOS, () -> listener.onReply(result, report));
   }
 }
