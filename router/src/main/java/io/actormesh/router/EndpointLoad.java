@@ -46,6 +46,11 @@ public final class EndpointLoad {
   private volatile long otherCallersCalls;
   private volatile long busy;
   private volatile int inFlight;
+  private final LoadForecast forecast = new LoadForecast();
+
+  public LoadForecast forecast() {
+    return forecast;
+  }
 
   /** Returns the number of calls in flight from this node to the endpoint. */
   public int inFlight() {
@@ -70,7 +75,9 @@ public final class EndpointLoad {
    * a reply. Must be called before {@link #end}.
    */
   public void reported(int reportedCalls, long nowNanos) {
-    otherCallersCalls = pack(Math.max(0, reportedCalls + 1 - inFlight), nowNanos);
+    int otherCalls = Math.max(0, reportedCalls + 1 - inFlight);
+    otherCallersCalls = pack(otherCalls, nowNanos);
+    forecast.recordOtherCalls(otherCalls, nowNanos);
   }
 
   /**

@@ -7,14 +7,16 @@ import io.actormesh.router.TrackRecord;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The default balancer, which compares two or more random endpoints and prefers the lowest score
- * {@code (load + 1) * penalty}. The penalty grows with an endpoint's latency and failure rate; see
- * {@link io.actormesh.router.TrackRecord}. Endpoints that are slower or fail more often than the
- * others receive fewer calls, but still receive occasional calls so that a recovery is detected.
+ * The default balancer, which compares two or more random endpoints and the winners of earlier
+ * picks ({@link MemoryPicker}). It prefers the lowest score {@code (load + 1) * penalty}, where
+ * {@link LoadForecaster} predicts the load. The penalty grows with an endpoint's latency and
+ * failure rate; see {@link io.actormesh.router.TrackRecord}. Endpoints that are slower or fail more
+ * often than the others receive fewer calls, but still receive occasional calls so that a recovery
+ * is detected.
  *
- * <p>Unlike peak EWMA, this balancer ignores small latency differences. Peak EWMA compares raw
- * latencies, so noise makes it favor one of several identical endpoints, and a single pause makes
- * it avoid an endpoint for a long time.
+ * <p>Unlike peak EWMA, this balancer ignores small latency differences between idle endpoints. Peak
+ * EWMA compares raw latencies, so noise makes it favor one of several identical endpoints, and a
+ * single pause makes it avoid an endpoint for a long time.
  *
  * @hidden
  */
@@ -36,7 +38,11 @@ public final class Adaptive implements Balancer {
   private static final double FAILURE_SAMPLE_WEIGHT = 1 / 32.0;
   private static final double OUTAGE_FAILURE_RATE = 0.98;
 
+  // A penalized endpoint whose slowdown factor has fallen to this value may have recovered.
+  private static final double RECOVERED_SLOWDOWN_FACTOR = 1.3;
+
   private final int choices;
+  private final LoadForecaster forecaster = new LoadForecaster();
   private volatile double baselineNanos;
   private volatile double failureRate;
   private volatile long recoveredAtNanos = TrackRecord.NEVER;
@@ -52,12 +58,13 @@ public final class Adaptive implements Balancer {
 
   @Override
   public String scoreDescription() {
-    return "(outstanding calls + utilization + 1) * latency and failure penalty";
+    return "(expected calls * slowdown + utilization + 1) * latency and failure penalty";
   }
 
   @Override
   public Picker newPicker(CandidateEndpoints candidates) {
-    return new PowerOfChoicesPicker(candidates, choices, new AdaptiveScore(candidates));
+    Picker sampler = new PowerOfChoicesPicker(candidates, choices, new AdaptiveScore(candidates));
+    return candidates.size() <= choices ? sampler : new MemoryPicker(candidates, sampler);
   }
 
   @Override
@@ -86,6 +93,7 @@ public final class Adaptive implements Balancer {
       recoveredAtNanos = previous >= OUTAGE_FAILURE_RATE ? nowNanos : recoveredAtNanos;
       failureRate = previous < FAILURE_SAMPLE_WEIGHT ? 0 : previous * (1 - FAILURE_SAMPLE_WEIGHT);
     }
+    forecaster.onReply(endpoint, latencyNanos, nowNanos);
     double baseline = baselineNanos == 0 ? Math.max(1, latencyNanos) : baselineNanos;
     endpoint.trackRecord().answered(latencyNanos, baseline, nowNanos);
     // Calls to endpoints on this node do not update the baseline latency. They have no network
@@ -109,7 +117,24 @@ public final class Adaptive implements Balancer {
 
     @Override
     public double of(Endpoint endpoint, RoutedCall call) {
-      return candidates.load(endpoint, call) + 1;
+      long now = call.nowNanos();
+      return forecaster.calls(endpoint, now) * LoadForecaster.slowdownFactor(endpoint, now)
+          + endpoint.load().busy(now)
+          + 1;
+    }
+
+    @Override
+    public double withPenalty(Endpoint endpoint, RoutedCall call, double penalty) {
+      // The forecast assumes an ordinary share of the traffic, which an endpoint in slow start or a
+      // recovering endpoint does not receive. Only the reported load counts for such an endpoint,
+      // so that it wins the calls that it needs to warm up or to show its recovery.
+      boolean recovering =
+          penalty > 1
+              && LoadForecaster.slowdownFactor(endpoint, call.nowNanos())
+                  <= RECOVERED_SLOWDOWN_FACTOR;
+      return recovering || candidates.isInSlowStart(endpoint, call)
+          ? (candidates.load(endpoint, call) + 1) * penalty
+          : of(endpoint, call) * penalty;
     }
 
     @Override

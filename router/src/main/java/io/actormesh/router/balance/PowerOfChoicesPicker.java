@@ -28,6 +28,11 @@ final class PowerOfChoicesPicker implements Picker {
     default double penalty(Endpoint endpoint, RoutedCall call) {
       return 1;
     }
+
+    /** Returns the final score of the endpoint, given its {@link #penalty}. */
+    default double withPenalty(Endpoint endpoint, RoutedCall call, double penalty) {
+      return of(endpoint, call) * penalty;
+    }
   }
 
   // If a sampled endpoint is ineligible or penalized, another endpoint is sampled, up to this many
@@ -68,7 +73,7 @@ final class PowerOfChoicesPicker implements Picker {
       if (candidates.isEligible(endpoint, call)) {
         double penalty = score.penalty(endpoint, call);
         validChoices += penalty == 1 ? 1 : 0;
-        double candidateScore = score.of(endpoint, call) * penalty;
+        double candidateScore = score.withPenalty(endpoint, call, penalty);
         if (best < 0 || prefers(candidateScore, bestScore)) {
           best = drawn;
           bestScore = candidateScore;
@@ -80,20 +85,18 @@ final class PowerOfChoicesPicker implements Picker {
   }
 
   /**
-   * Returns whether the candidate replaces the best endpoint found so far. If the scores differ by
-   * 0.5 or more, the lower score wins. Otherwise, the lower score wins with a probability of 0.5
-   * plus the difference. If the scores are equal, the best endpoint is kept.
+   * Returns whether the candidate replaces the best endpoint found so far. It does if its score is
+   * lower by 0.5 or more, and with a probability of twice its lead if the lead is smaller. Near
+   * ties therefore go to the first sample, which is the only one drawn exactly by weight.
    */
   private boolean prefers(double candidateScore, double bestScore) {
     double lead = bestScore - candidateScore;
-    if (lead == 0 || Math.abs(lead) >= DECISIVE_DIFFERENCE) {
-      return lead > 0;
-    }
-    return candidates.nextBoolean((1 + lead / DECISIVE_DIFFERENCE) / 2);
+    return lead >= DECISIVE_DIFFERENCE
+        || (lead > 0 && candidates.nextBoolean(lead / DECISIVE_DIFFERENCE));
   }
 
   @Override
   public double score(Endpoint endpoint, RoutedCall call) {
-    return score.of(endpoint, call) * score.penalty(endpoint, call);
+    return score.withPenalty(endpoint, call, score.penalty(endpoint, call));
   }
 }

@@ -130,11 +130,11 @@ class DefaultBalancerTest {
       mesh.addOpenLoopCallers(3, perSecond).time().runUntil(2 * SECOND);
       double[] shares = mesh.measureShares(20 * SECOND);
       // At low load, the weights take effect because endpoints are sampled by weight. At high load,
-      // they take effect because the calls in flight are divided by the weight. Picking the better
-      // of two sampled endpoints makes the shares slightly more even than the weights.
-      assertThat(shares[0]).isBetween(12.0, 22.0);
-      assertThat(shares[1]).isBetween(26.0, 33.0);
-      assertThat(shares[2]).isBetween(47.0, 59.0);
+      // they take effect because the calls in flight are divided by the weight. The exact
+      // shares are 14.3%, 28.6% and 57.1%.
+      assertThat(shares[0]).isBetween(12.0, 18.0);
+      assertThat(shares[1]).isBetween(26.0, 31.0);
+      assertThat(shares[2]).isBetween(52.0, 61.0);
     }
   }
 
