@@ -23,6 +23,9 @@ final class MemoryPicker implements Picker {
   private static final double MIN_LEAD = 0.5;
   private static final double MIN_SCORE = 1;
 
+  // An idle sample replaces a remembered endpoint in 6 of 32 picks, which limits shared writes.
+  private static final int ROTATION_MASK = 31;
+
   private final CandidateEndpoints candidates;
   private final Picker sampler;
   // Access is not synchronized. Endpoints are safely published by their final fields, and a lost or
@@ -49,9 +52,16 @@ final class MemoryPicker implements Picker {
       return sampled;
     }
     double scoreToBeat = score(sampled.get(), call) - MIN_LEAD;
-    return scoreToBeat <= MIN_SCORE
-        ? sampled
-        : compareWithRemembered(sampled.get(), scoreToBeat, call).picked();
+    if (scoreToBeat > MIN_SCORE) {
+      return compareWithRemembered(sampled.get(), scoreToBeat, call).picked();
+    }
+    // No endpoint can beat an idle one. It still enters the memory occasionally, or the same few
+    // endpoints would receive all calls whose sample is busy.
+    int index = (int) candidates.nextLong() & ROTATION_MASK;
+    if (index < remembered.length) {
+      remembered[index] = sampled.get();
+    }
+    return sampled;
   }
 
   /** Returns the best endpoint. If that is the sampled one, it replaces the worst in the memory. */

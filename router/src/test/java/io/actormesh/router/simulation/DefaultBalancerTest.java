@@ -66,9 +66,9 @@ class DefaultBalancerTest {
     VirtualMesh mesh = equalServers(10);
     pauseInTurn(mesh, 0);
     mesh.addOpenLoopCallers(10, 4_000).time().runUntil(2 * SECOND);
-    // Each 200 ms pause costs a server as many calls as it normally receives in 1.6 ± 0.7 seconds.
-    // With four pauses per server, a server's share of the calls has a standard deviation of 0.17
-    // percentage points across random seeds. The tolerance is four standard deviations.
+    // After each 200 ms pause, a server receives fewer calls for a few seconds. With four pauses per
+    // server, its share has a standard deviation of about 0.35 percentage points across random
+    // seeds, so another seed may exceed this tolerance.
     assertThat(Arrays.stream(mesh.measureShares(40 * SECOND)).boxed())
         .allSatisfy(share -> assertThat(share).isBetween(9.3, 10.7));
   }

@@ -3,6 +3,9 @@ package io.actormesh.router.simulation;
 import static io.actormesh.router.simulation.VirtualTime.MILLI;
 import static io.actormesh.router.simulation.VirtualTime.SECOND;
 
+import io.actormesh.router.CallerLocality;
+import io.actormesh.router.CallerRing;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +45,11 @@ final class LoadRamp {
           .withSharedCpu(cpu, () -> Math.max(0, WORK_NANOS * (1 + time.random().nextGaussian())));
     }
     double allocatedPerSecond = NODES * ALLOCATED_CORES * (SECOND / MEAN_WORK_NANOS);
-    mesh.addOpenLoopCallers(NODES, loads.get(0) * allocatedPerSecond);
+    for (int i = 0; i < NODES; i++) {
+      CallerRing ring = new CallerRing(Collections.nCopies(NODES, Map.of()), i);
+      mesh.addCaller(new CallerLocality("", Map.of(), Map.of(), ring))
+          .startOpenLoop(loads.get(0) * allocatedPerSecond / NODES);
+    }
     List<Measurement> steps = new ArrayList<>();
     for (double load : loads) {
       mesh.setOpenLoopRate(load * allocatedPerSecond);
