@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Delay: a percentile of the recent latencies, and at least 1 ms.
- *   <li>Overload: no hedge is sent within 1 second of an overload signal, or to an endpoint that
- *       reports a utilization of 90% or more.
+ *   <li>Overload: no hedge is sent within 1 second of an overload signal, or while the candidate
+ *       endpoint, or the average of about 16 recent candidates, has a utilization of 90% or more.
  *   <li>Budget: a hedge is charged to the {@link RetryBudget}.
  * </ul>
  *
@@ -31,10 +31,14 @@ public final class Hedger {
 
   private static final long OVERLOAD_PAUSE_NANOS = 1_000_000_000;
   private static final double MAX_UTILIZATION = 0.9;
+  private static final double UTILIZATION_WEIGHT = 1 / 16.0;
 
   private final LatencyPercentile latency = new LatencyPercentile();
   private final RetryBudget budget;
   private volatile long pausedUntilNanos;
+
+  /** The moving average of the candidates' utilization. A concurrent update may be lost. */
+  private volatile double averageUtilization;
 
   /** The decision for a call whose hedge delay has elapsed. */
   public enum Verdict {
@@ -124,9 +128,18 @@ public final class Hedger {
     if (candidate == null) {
       return Verdict.NO_ENDPOINT;
     }
-    if (candidate.load().busy(nowNanos) >= MAX_UTILIZATION) {
+    if (isSaturated(candidate, nowNanos)) {
       return Verdict.OVERLOAD;
     }
     return budget.tryWithdrawHedge(settings, nowNanos) ? Verdict.SEND : Verdict.BUDGET;
+  }
+
+  private boolean isSaturated(Endpoint candidate, long nowNanos) {
+    // Some endpoints of a saturated service are briefly idle, so the average is checked as well.
+    double utilization = candidate.load().busy(nowNanos);
+    double previous = averageUtilization;
+    double average = previous + UTILIZATION_WEIGHT * (utilization - previous);
+    averageUtilization = average;
+    return Math.max(utilization, average) >= MAX_UTILIZATION;
   }
 }

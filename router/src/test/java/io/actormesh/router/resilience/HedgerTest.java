@@ -71,6 +71,18 @@ class HedgerTest {
   }
 
   @Test
+  void idleEndpointOfASaturatedServiceReceivesNoHedge() {
+    Endpoint saturated = TestEndpoints.endpoint(1, "", 1);
+    saturated.load().busy(0, 1000, 0);
+    for (int i = 0; i < 100; i++) {
+      assertThat(decide(saturated, 0)).isEqualTo(Verdict.OVERLOAD);
+    }
+
+    assertThat(decide(idle, 0)).isEqualTo(Verdict.OVERLOAD);
+    assertThat(decide(idle, 0)).isEqualTo(Verdict.SEND);
+  }
+
+  @Test
   void skippedHedgesUseNoBudget() {
     record(100, 10 * MILLI);
     Endpoint saturated = TestEndpoints.endpoint(1, "", 1);
