@@ -39,6 +39,13 @@ public final class SlowNodeBenchmark {
 
   /** Runs the benchmark. Arguments: {@code [seconds per balancer] [balancer …]}. */
   public static void main(String[] args) throws IOException {
+    // The nodes' threads would otherwise keep the JVM alive after a failure.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (thread, failure) -> {
+              failure.printStackTrace(System.err);
+              System.exit(1);
+            });
     int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 30;
     List<String> balancers =
         args.length > 1 ? List.of(args).subList(1, args.length) : DEFAULT_BALANCERS;

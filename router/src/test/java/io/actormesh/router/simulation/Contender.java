@@ -7,7 +7,10 @@ import io.actormesh.router.balance.PeakEwma;
 import io.actormesh.router.balance.RoundRobin;
 import java.util.List;
 
-/** The balancers that {@link BalancingReport} compares. None of them uses outlier ejection, and only {@link #ADAPTIVE}, which has the default settings, uses subsets. */
+/**
+ * The balancers that {@link BalancingReport} compares. None of them uses outlier ejection, and only
+ * {@link #ADAPTIVE}, which has the default settings, uses subsets.
+ */
 enum Contender {
   ADAPTIVE(Adaptive.NAME),
   ADAPTIVE_WITHOUT_SUBSETS("adaptive, no subsets"),

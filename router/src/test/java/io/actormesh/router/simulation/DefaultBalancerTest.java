@@ -66,7 +66,8 @@ class DefaultBalancerTest {
     VirtualMesh mesh = equalServers(10);
     pauseInTurn(mesh, 0);
     mesh.addOpenLoopCallers(10, 4_000).time().runUntil(2 * SECOND);
-    // After each 200 ms pause, a server receives fewer calls for a few seconds. With four pauses per
+    // After each 200 ms pause, a server receives fewer calls for a few seconds. With four pauses
+    // per
     // server, its share has a standard deviation of about 0.35 percentage points across random
     // seeds, so another seed may exceed this tolerance.
     assertThat(Arrays.stream(mesh.measureShares(40 * SECOND)).boxed())

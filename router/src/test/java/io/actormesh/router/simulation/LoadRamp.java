@@ -5,10 +5,10 @@ import static io.actormesh.router.simulation.VirtualTime.SECOND;
 
 import io.actormesh.router.CallerLocality;
 import io.actormesh.router.CallerRing;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
