@@ -66,11 +66,11 @@ enum ClusterScenario {
     };
   }
 
-  private long meanNanos(int server) {
+  private double meanNanos(int server) {
     return switch (this) {
-      case MIXED_SPEEDS -> (8 * MILLI) >> (server % 3);
-      case ONE_SLOW -> (server == 0 ? 50 : 5) * MILLI;
-      default -> 5 * MILLI;
+      case MIXED_SPEEDS -> 8.0 * MILLI / (1 << (server % 3));
+      case ONE_SLOW -> (server == 0 ? 50.0 : 5.0) * MILLI;
+      default -> 5.0 * MILLI;
     };
   }
 }
