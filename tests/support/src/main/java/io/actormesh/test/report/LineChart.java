@@ -17,6 +17,7 @@ import java.util.function.Function;
  */
 public final class LineChart {
 
+  @SuppressWarnings("ArrayRecordComponent") // Series are never compared or hashed.
   private record Series(String name, double[] xs, double[] ys) {}
 
   // The Okabe-Ito palette, which readers with a color vision deficiency can distinguish.
