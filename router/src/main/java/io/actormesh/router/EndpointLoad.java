@@ -145,7 +145,8 @@ public final class EndpointLoad {
    */
   public double busy(long nowNanos) {
     long report = busy;
-    return value(report) * Math.max(0, 1 - age(report, nowNanos) / UTILIZATION_TTL_NANOS);
+    double freshness = 1 - age(report, nowNanos) * (1 / UTILIZATION_TTL_NANOS);
+    return freshness > 0 ? value(report) * freshness : 0;
   }
 
   /**

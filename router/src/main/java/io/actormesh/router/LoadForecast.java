@@ -76,11 +76,15 @@ public final class LoadForecast {
     if (reported == NO_REPORT) {
       return serviceCalls;
     }
-    double average = Math.max(0, serviceCalls + excessCalls * freshness(nowNanos));
-    double lifetime = 1 + meanLatencyNanos / 2 * (Math.max(reported, serviceCalls) + 1);
-    double age = Math.max(0, nowNanos - reportNanos) * (serviceCalls + 1) / lifetime;
-    // The divisor approximates exp(age), which is too slow for a pick that scores eight endpoints.
-    return average + (reported - average) / (1 + age + age * age / 2);
+    // A pick scores up to nine endpoints, so this code avoids Math.max on doubles and exp. The
+    // weight is 1 / (1 + x + x^2 / 2) for x = age / lifetime, rearranged to need only one division.
+    double average = serviceCalls + excessCalls * freshness(nowNanos);
+    average = average > 0 ? average : 0;
+    double backlog = reported > serviceCalls ? reported : serviceCalls;
+    double lifetime = 1 + meanLatencyNanos / 2 * (backlog + 1);
+    double age = Math.max(0, nowNanos - reportNanos) * (serviceCalls + 1);
+    double weight = lifetime * lifetime / (lifetime * (lifetime + age) + age * age / 2);
+    return average + (reported - average) * weight;
   }
 
   /** Returns the endpoint's recent latency as a multiple of the service's mean latency. */

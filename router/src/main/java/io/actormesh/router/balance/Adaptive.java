@@ -41,6 +41,10 @@ public final class Adaptive implements Balancer {
   // A penalized endpoint whose slowdown factor has fallen to this value may have recovered.
   private static final double RECOVERED_SLOWDOWN_FACTOR = 1.3;
 
+  // With more endpoints, the cache misses of the random samples use up the 300 ns that a pick may
+  // take. Subsetting normally keeps the number of candidates far below this limit.
+  private static final int MAX_ENDPOINTS_WITH_MEMORY = 1000;
+
   private final int choices;
   private final LoadForecaster forecaster = new LoadForecaster();
   private volatile double baselineNanos;
@@ -63,8 +67,11 @@ public final class Adaptive implements Balancer {
 
   @Override
   public Picker newPicker(CandidateEndpoints candidates) {
-    Picker sampler = new PowerOfChoicesPicker(candidates, choices, new AdaptiveScore(candidates));
-    return candidates.size() <= choices ? sampler : new MemoryPicker(candidates, sampler);
+    AdaptiveScore score = new AdaptiveScore(candidates);
+    Picker sampler = new PowerOfChoicesPicker(candidates, choices, score);
+    return candidates.size() <= choices || candidates.size() > MAX_ENDPOINTS_WITH_MEMORY
+        ? sampler
+        : new MemoryPicker(candidates, sampler, score);
   }
 
   @Override

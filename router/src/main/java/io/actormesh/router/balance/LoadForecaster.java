@@ -62,7 +62,8 @@ final class LoadForecaster {
    * that are faster than the mean get no bonus, because all callers would converge on them.
    */
   static double slowdownFactor(Endpoint endpoint, long nowNanos) {
-    double slowdown = Math.min(MAX_SLOWDOWN, endpoint.load().forecast().slowdown(nowNanos));
+    double slowdown = endpoint.load().forecast().slowdown(nowNanos);
+    slowdown = slowdown < MAX_SLOWDOWN ? slowdown : MAX_SLOWDOWN;
     return slowdown <= 1 ? 1 : slowdown * slowdown * slowdown;
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.router.balance;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.RoutedCall;
+import io.actormesh.router.balance.PowerOfChoicesPicker.Score;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class MemoryPicker implements Picker {
 
   private final CandidateEndpoints candidates;
   private final Picker sampler;
+  private final Score estimate;
   // Access is not synchronized. Endpoints are safely published by their final fields, and a lost or
   // duplicate entry only wastes one comparison.
   private final @Nullable Endpoint[] remembered;
@@ -36,8 +38,10 @@ final class MemoryPicker implements Picker {
    * Creates a picker.
    *
    * @param sampler a picker that samples the candidates and whose scores are at least 1
+   * @param estimate the score without penalties, which is cheaper to compute
    */
-  MemoryPicker(CandidateEndpoints candidates, Picker sampler) {
+  MemoryPicker(CandidateEndpoints candidates, Picker sampler, Score estimate) {
+    this.estimate = estimate;
     this.candidates = candidates;
     this.sampler = sampler;
     this.remembered = new Endpoint[Math.min(CAPACITY, candidates.size())];
@@ -77,7 +81,10 @@ final class MemoryPicker implements Picker {
       if (endpoint == sampled) {
         alreadyRemembered = true;
       } else if (endpoint != null && candidates.accepts(endpoint, call)) {
-        score = score(endpoint, call);
+        score = estimate.of(endpoint, call);
+        if (score < bestScore && estimate.penalty(endpoint, call) > 1) {
+          score = score(endpoint, call);
+        }
         if (score < bestScore) {
           best = endpoint;
           bestScore = score;

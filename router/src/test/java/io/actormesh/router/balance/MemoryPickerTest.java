@@ -31,7 +31,8 @@ class MemoryPickerTest {
             public double score(Endpoint endpoint, RoutedCall call) {
               return endpoint.inFlight() + 1;
             }
-          });
+          },
+          (endpoint, call) -> endpoint.inFlight() + 1);
 
   @BeforeEach
   void rememberOneEndpointAndSampleBusierOne() {

@@ -66,11 +66,11 @@ class DefaultBalancerTest {
     VirtualMesh mesh = equalServers(10);
     pauseInTurn(mesh, 0);
     mesh.addOpenLoopCallers(10, 4_000).time().runUntil(2 * SECOND);
-    // After each 200 ms pause, a server receives fewer calls for a few seconds. With four pauses
-    // per
-    // server, its share has a standard deviation of about 0.35 percentage points across random
-    // seeds, so another seed may exceed this tolerance.
-    assertThat(Arrays.stream(mesh.measureShares(40 * SECOND)).boxed())
+    // After each 200 ms pause, a server receives fewer calls for a few seconds. A server's share
+    // has
+    // a standard deviation of about 0.35 percentage points over four pauses, and half of that over
+    // these 16 pauses. The tolerance is four standard deviations.
+    assertThat(Arrays.stream(mesh.measureShares(160 * SECOND)).boxed())
         .allSatisfy(share -> assertThat(share).isBetween(9.3, 10.7));
   }
 
