@@ -29,6 +29,7 @@ public final class SlowNodeBenchmark {
   private static final double CALLS_PER_SECOND =
       0.8 * SERVER_MILLIS.stream().mapToDouble(millis -> SlowNodeServer.SLOTS * 1e3 / millis).sum();
   private static final int WARM_UP_SECONDS = 5;
+  private static final int JVM_WARM_UP_SECONDS = 15;
   private static final List<String> JVM_OPTIONS =
       List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
@@ -50,14 +51,18 @@ public final class SlowNodeBenchmark {
     List<String> balancers =
         args.length > 1 ? List.of(args).subList(1, args.length) : DEFAULT_BALANCERS;
     List<MeshNode> callers = startCluster(balancers);
+    // Without this run, the first balancer would be measured on cold JVMs.
+    var unused = run(clients(callers, balancers.get(balancers.size() - 1)), JVM_WARM_UP_SECONDS);
     System.out.println("| Balancer | p50 (ms) | p99 (ms) | Failed | Served by the slow node |");
     System.out.println("|---|---|---|---|---|");
     for (String balancer : balancers) {
-      List<ServiceClient<Command>> clients =
-          callers.stream().map(node -> node.client(SlowNodeServer.contract(balancer))).toList();
-      printRow(balancer, run(clients, seconds));
+      printRow(balancer, run(clients(callers, balancer), seconds));
     }
     System.exit(0);
+  }
+
+  private static List<ServiceClient<Command>> clients(List<MeshNode> callers, String balancer) {
+    return callers.stream().map(node -> node.client(SlowNodeServer.contract(balancer))).toList();
   }
 
   private static List<MeshNode> startCluster(List<String> balancers) throws IOException {
