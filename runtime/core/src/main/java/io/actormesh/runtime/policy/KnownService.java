@@ -80,7 +80,13 @@ final class KnownService {
    * @return whether the effective policy has changed
    */
   boolean registerClient(List<OperationDefaults> operations, PolicyConfig config) {
-    operations.forEach(operation -> called.putIfAbsent(operation.operation(), operation));
+    // All clients share the policy, so an operation is idempotent only if their contracts agree.
+    for (OperationDefaults operation : operations) {
+      called.merge(
+          operation.operation(),
+          operation,
+          (known, added) -> known.idempotent() && !added.idempotent() ? added : known);
+    }
     if (resolved.policy().equals(holder.current())) {
       return resolve(config);
     }

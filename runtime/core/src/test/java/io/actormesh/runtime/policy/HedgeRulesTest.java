@@ -56,6 +56,14 @@ class HedgeRulesTest {
     assertThat(policies.serves("shop")).isFalse();
   }
 
+  @Test
+  void operationIsIdempotentOnlyIfAllClientContractsAgree() {
+    policies.registerClient(ServiceContract.of("shop", Command.class));
+    policies.registerClient(CONTRACT);
+
+    assertThat(policies.of("shop").current().operation("find").idempotent()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "shop, hedge-after = p99.9, 99.9",
