@@ -215,6 +215,7 @@ public final class Clients implements AutoCloseable {
     path.close();
     bulkheads.values().forEach(bulkhead -> bulkhead.waiting().close());
     externals.values().forEach(external -> external.bulkhead().waiting().close());
+    completions.endBurst();
   }
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */

@@ -23,6 +23,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Completions {
 
+  /**
+   * The age at which any event loop closes the window. The window is still open at that age only if
+   * the event loop with its timer is blocked.
+   */
+  private static final long OVERDUE_NANOS = 5_000_000;
+
   private final Executor callbacks;
   private final Executor workerExecutor;
   private final int maxWorkers;
@@ -30,6 +36,8 @@ final class Completions {
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final BatchWindow window = new BatchWindow(this::ensureWorkerIfQueued);
   private final Runnable startBurst = this::startBurst;
+
+  private volatile long burstNanos;
 
   /** The number of workers that have been submitted and have not finished. */
   private final AtomicInteger workers = new AtomicInteger();
@@ -75,11 +83,22 @@ final class Completions {
   }
 
   private void startBurst() {
+    long now = ticker.nowNanos();
+    if (now - burstNanos > OVERDUE_NANOS) {
+      window.close();
+    }
     // If the window is open, either its worker or its timeout takes care of the new completions.
     if (!window.isOpen()) {
+      burstNanos = now;
       window.openFor(countQueued(BatchWindow.MIN_TASKS));
       ensureWorkerIfQueued();
     }
+  }
+
+  /** Ends the current burst. An event loop that shuts down discards the window's timer. */
+  void endBurst() {
+    window.close();
+    ensureWorkerIfQueued();
   }
 
   private int countQueued(int max) {

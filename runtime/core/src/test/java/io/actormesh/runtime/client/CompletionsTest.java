@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.link.DeferredWakeUps;
 import io.actormesh.runtime.link.LinkLoops;
@@ -19,6 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,45 @@ class CompletionsTest {
       assertThat(runCount).hasValue(20);
       release.countDown();
     } finally {
+      assertThat(loops.shutdown(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
+  void anotherThreadEndsTheBurstOfABlockedLoop() throws Exception {
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    AtomicLong now = new AtomicLong();
+    Completions batching = new Completions(tasks::add, tasks::add, 4, now::get);
+    batching.add(() -> {});
+    tasks.remove().run();
+    CountDownLatch blocked = new CountDownLatch(1);
+    CountDownLatch release = new CountDownLatch(1);
+    AtomicInteger runCount = new AtomicInteger();
+    LinkLoops loops = LinkLoops.start("node", 1);
+    try {
+      Runnable blockingCallback =
+          () -> {
+            blocked.countDown();
+            await(release);
+          };
+      Runnable addBurstAndBlock =
+          () -> {
+            batching.addReply(blockingCallback);
+            IntStream.range(0, 10).forEach(i -> batching.addReply(runCount::incrementAndGet));
+            DeferredWakeUps.resume(DeferredWakeUps.suspend());
+            await(release);
+          };
+      loops.next().execute(addBurstAndBlock);
+      pool.execute(tasks.poll(10, TimeUnit.SECONDS));
+      assertThat(blocked.await(10, TimeUnit.SECONDS)).isTrue();
+
+      now.set(TimeUnit.SECONDS.toNanos(1));
+      batching.addReply(runCount::incrementAndGet);
+      tasks.poll(10, TimeUnit.SECONDS).run();
+
+      assertThat(runCount).hasValue(11);
+    } finally {
+      release.countDown();
       assertThat(loops.shutdown(Duration.ZERO)).succeedsWithin(Duration.ofSeconds(10));
     }
   }

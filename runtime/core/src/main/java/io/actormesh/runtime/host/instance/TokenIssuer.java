@@ -55,10 +55,11 @@ final class TokenIssuer {
   void onQueued(HostedCall<?> call, long nowNanos) {
     // The token of a one-way call must be in the mailbox by the time the caller sends the actor
     // another message. Keyed services batch their deliveries themselves.
-    if (call.promised()
-        || service.keyed()
-        || service.policy().execution() != ExecutionModel.DISPATCHER) {
+    if (service.keyed() || service.policy().execution() != ExecutionModel.DISPATCHER) {
       issue();
+    } else if (call.promised()) {
+      // Earlier calls whose tokens are still deferred would otherwise take this call's token.
+      issueMissing(runnableCalls());
     } else {
       DeferredWakeUps.submit(issueBurst, nowNanos);
     }
@@ -67,6 +68,10 @@ final class TokenIssuer {
   private void issueBurst() {
     int calls = runnableCalls();
     window.openFor(calls);
+    issueMissing(calls);
+  }
+
+  private void issueMissing(int calls) {
     RunTokens current = tokens;
     for (int missing = current == null ? 0 : calls - current.outstanding();
         missing > 0;
