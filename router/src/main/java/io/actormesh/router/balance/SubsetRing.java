@@ -62,6 +62,9 @@ final class SubsetRing {
    * @param minHosts the minimum number of hosts in the narrowest subset, at least 1
    */
   List<EndpointSet> subsets(CallerRing callers, int minHosts) {
+    if (callers.size() <= MIN_CALLERS_PER_HOST) {
+      return List.of(endpoints);
+    }
     List<String> hosts = weightsByHost.keySet().stream().sorted(CallerRing.NODE_ORDER).toList();
     // A subset is sized in units of the heaviest host. One host more or less then changes its
     // weight by at most 1 / minHosts, which bounds the imbalance between hosts.

@@ -137,10 +137,12 @@ final class SubsetSizer {
 
   private boolean hasEnoughHealthyWeight(CandidateEndpoints subset) {
     double missing = MIN_HEALTHY_FRACTION * weights[0];
-    for (int i = 0; i < subset.size() && missing > 0; i++) {
+    int stride = 1 + (subset.size() - 1) / MAX_SAMPLE_SIZE;
+    int start = stride == 1 ? 0 : subset.uniformRandomIndex() % stride;
+    for (int i = start; i < subset.size() && missing > 0; i += stride) {
       Endpoint endpoint = subset.get(i);
       if (endpoint.selectable() && endpoint.trackRecord().failing() <= MAX_FAILURE_RATE) {
-        missing -= subset.weight(i);
+        missing -= (double) stride * subset.weight(i);
       }
     }
     return missing <= 0;

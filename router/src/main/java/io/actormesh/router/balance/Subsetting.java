@@ -65,6 +65,7 @@ final class Subsetting {
   private boolean appliesTo(EndpointSet endpoints) {
     // An endpoint with its own link is outside the mesh and sends no load reports.
     return settings.subsetSize() > 0
+        && endpoints.endpoints().size() > 2L * settings.subsetSize()
         && ALGORITHMS.contains(settings.algorithm())
         && endpoints.callerLocality().ring().size() > 0
         && endpoints.endpoints().stream().allMatch(endpoint -> endpoint.link() == null);
