@@ -177,6 +177,28 @@ class SubsettingTest {
   }
 
   @Test
+  void loadIsEvenWithTenCallersInEachOfTwoUnequalZones() {
+    String[] zones =
+        IntStream.range(0, 100).mapToObj(i -> i < 40 ? "a" : "b").toArray(String[]::new);
+    VirtualMesh mesh = VirtualMesh.inZones(BalanceSettings.DEFAULTS, zones);
+    Map<String, Integer> peers = Map.of("a", 10, "b", 10);
+    List<VirtualCaller> callers =
+        IntStream.range(0, 20)
+            .mapToObj(
+                i -> new CallerLocality(i < 10 ? "a" : "b", Map.of(), peers, ring(i % 10, 10)))
+            .map(mesh::addCaller)
+            .toList();
+    callers.forEach(caller -> caller.startOpenLoop(1_200));
+
+    double[] shares = measure(mesh, callers, 1, 4);
+
+    // Each of the 100 servers should receive 1% of the calls, so 10% must move from zone a to b.
+    assertThat(Arrays.stream(shares).boxed()).allSatisfy(s -> assertThat(s).isBetween(0.8, 1.2));
+    assertThat(mesh.crossZonePercent()).isBetween(9.0, 14.0);
+    assertThat(meanCalledServers(callers)).isLessThan(60);
+  }
+
+  @Test
   void joiningServerStartsSlowly() {
     VirtualMesh mesh = mesh(BalanceSettings.DEFAULTS);
     mesh.joinAt(0, SECOND);
