@@ -145,6 +145,11 @@ public final class Adaptive implements Balancer {
     }
 
     @Override
+    public double localityCost(Endpoint endpoint, RoutedCall call) {
+      return (candidates.load(endpoint, call) + 1) * penalty(endpoint, call);
+    }
+
+    @Override
     public double penalty(Endpoint endpoint, RoutedCall call) {
       // An endpoint in slow start is not penalized for latency, only for failures. It is expected
       // to be slow while its JVM is cold, and reducing its traffic further would delay the warm-up.

@@ -114,4 +114,9 @@ final class BatchingPicker implements Picker {
   public double score(Endpoint endpoint, RoutedCall call) {
     return algorithm.score(endpoint, call);
   }
+
+  @Override
+  public double localityCost(Endpoint endpoint, RoutedCall call) {
+    return algorithm.localityCost(endpoint, call);
+  }
 }

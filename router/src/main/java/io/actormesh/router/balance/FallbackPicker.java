@@ -39,6 +39,11 @@ final class FallbackPicker implements Picker {
     return algorithm.score(endpoint, call);
   }
 
+  @Override
+  public double localityCost(Endpoint endpoint, RoutedCall call) {
+    return algorithm.localityCost(endpoint, call);
+  }
+
   private Optional<Endpoint> scan(RoutedCall call) {
     // The scan starts at a random index so that callers do not all pick the first of several equal
     // endpoints.

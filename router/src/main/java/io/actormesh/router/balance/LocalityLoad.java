@@ -50,12 +50,12 @@ final class LocalityLoad {
   }
 
   /**
-   * Returns the balancer's score for the endpoint, or its load plus 1 if the balancer does not
-   * score endpoints.
+   * Returns the balancer's locality cost for the endpoint, or its load plus 1 if the balancer does
+   * not score endpoints.
    */
   private double cost(Endpoint endpoint, RoutedCall placeholderCall) {
-    double score = algorithm.score(endpoint, placeholderCall);
-    return Double.isNaN(score) ? candidates.load(endpoint, placeholderCall) + 1 : score;
+    double estimate = algorithm.localityCost(endpoint, placeholderCall);
+    return Double.isNaN(estimate) ? candidates.load(endpoint, placeholderCall) + 1 : estimate;
   }
 
   /** Returns the total weight of the locality's endpoints that accept new calls. */
@@ -64,10 +64,9 @@ final class LocalityLoad {
   }
 
   /**
-   * Returns the cost of sending one more call to this locality, in units of the balancer's score.
-   * The cost is the weighted harmonic mean of the scores of the endpoints that have current load
-   * data. The harmonic mean is dominated by the lightly loaded endpoints, which the balancer
-   * prefers.
+   * Returns the cost of sending one more call to this locality. This is the weighted harmonic mean
+   * of the {@linkplain Picker#localityCost costs} of the endpoints that have current load data. The
+   * harmonic mean is dominated by the lightly loaded endpoints, which the balancer prefers.
    */
   double cost() {
     return cost;

@@ -105,4 +105,9 @@ final class MemoryPicker implements Picker {
   public double score(Endpoint endpoint, RoutedCall call) {
     return sampler.score(endpoint, call);
   }
+
+  @Override
+  public double localityCost(Endpoint endpoint, RoutedCall call) {
+    return sampler.localityCost(endpoint, call);
+  }
 }

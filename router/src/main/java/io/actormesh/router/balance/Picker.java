@@ -81,6 +81,18 @@ public interface Picker {
     return Double.NaN;
   }
 
+  /**
+   * Returns the cost by which the endpoint is compared with endpoints in other localities. Unlike
+   * {@link #score}, the cost must not depend on the service's average load, because an overloaded
+   * locality raises that average and would make idle localities appear overloaded too. A picker
+   * that wraps the picker of one locality must forward this method.
+   *
+   * @return the cost, or {@link Double#NaN} if the algorithm does not score endpoints
+   */
+  default double localityCost(Endpoint endpoint, RoutedCall call) {
+    return score(endpoint, call);
+  }
+
   /** Returns the remote clusters that the call's traffic rule names as targets. */
   default List<String> remoteClusters(RoutedCall call) {
     return List.of();

@@ -33,6 +33,11 @@ final class PowerOfChoicesPicker implements Picker {
     default double withPenalty(Endpoint endpoint, RoutedCall call, double penalty) {
       return of(endpoint, call) * penalty;
     }
+
+    /** Returns the endpoint's {@linkplain Picker#localityCost locality cost}. */
+    default double localityCost(Endpoint endpoint, RoutedCall call) {
+      return withPenalty(endpoint, call, penalty(endpoint, call));
+    }
   }
 
   // If a sampled endpoint is ineligible or penalized, another endpoint is sampled, up to this many
@@ -98,5 +103,10 @@ final class PowerOfChoicesPicker implements Picker {
   @Override
   public double score(Endpoint endpoint, RoutedCall call) {
     return score.withPenalty(endpoint, call, score.penalty(endpoint, call));
+  }
+
+  @Override
+  public double localityCost(Endpoint endpoint, RoutedCall call) {
+    return score.localityCost(endpoint, call);
   }
 }

@@ -58,4 +58,9 @@ final class SubsetPicker implements Picker {
   public double score(Endpoint endpoint, RoutedCall call) {
     return pickers[pickers.length - 1].score(endpoint, call);
   }
+
+  @Override
+  public double localityCost(Endpoint endpoint, RoutedCall call) {
+    return pickers[pickers.length - 1].localityCost(endpoint, call);
+  }
 }

@@ -3,6 +3,8 @@ package io.actormesh.router.simulation;
 import static io.actormesh.router.simulation.VirtualTime.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.router.CallerLocality;
+import io.actormesh.router.CallerRing;
 import io.actormesh.router.balance.Adaptive;
 import io.actormesh.router.balance.BalanceSettings;
 import io.actormesh.router.balance.LocalitySettings;
@@ -11,9 +13,12 @@ import io.actormesh.router.balance.RoundRobin;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates callers in two zones in virtual time. Each server can serve 800 calls per second. */
 class ZonesTest {
@@ -51,6 +56,28 @@ class ZonesTest {
     double[] shares = busy.measureShares(20 * SECOND);
     assertThat(shares[0] + shares[1]).isLessThan(100 * 1600 / 3840.0);
     assertThat(busy.latencies().quantileMillis(0.99)).isLessThan(50);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6, 30})
+  void tenCallersSpillTheirExcessLoadToIdleZone(int serversPerZone) {
+    String[] zones =
+        IntStream.range(0, 2 * serversPerZone)
+            .mapToObj(i -> i < serversPerZone ? "a" : "b")
+            .toArray(String[]::new);
+    VirtualMesh mesh = VirtualMesh.inZones(settings(Adaptive.NAME, Mode.NEAREST), zones);
+    for (int i = 0; i < 10; i++) {
+      CallerRing ring = new CallerRing(Collections.nCopies(10, Map.of()), i);
+      mesh.addCaller(new CallerLocality("a", Map.of(), Map.of("a", 10), ring))
+          .startOpenLoop(1.3 * 800 * serversPerZone / 10);
+    }
+    mesh.time().runUntil(SECOND);
+
+    double[] shares = mesh.measureShares(2 * SECOND);
+
+    // The load is 130% of zone a's capacity, so at least 23% of the calls must leave the zone.
+    assertThat(Arrays.stream(shares, serversPerZone, shares.length).sum()).isBetween(23.0, 42.0);
+    assertThat(mesh.latencies().quantileMillis(0.99)).isLessThan(50);
   }
 
   @Test
