@@ -95,10 +95,11 @@ public final class AdaptiveLimit implements Limit {
         window.restart(nowNanos - latencyNanos);
       }
       window.add(outcome, work.waitedNanos(), latencyNanos, inFlight, nowNanos);
-      window.recordTimeLeft(outcome, work.timeLeftNanos(nowNanos));
-      double interim = rule.onCompletion(fractionalLimit, window);
-      if (interim != fractionalLimit) {
-        set(interim);
+      long remainingNanos = work.timeLeftNanos(nowNanos);
+      if (remainingNanos < 0) {
+        window.markDeadlineMissed();
+      } else if (outcome == Outcome.SUCCESS && remainingNanos > latencyNanos) {
+        window.markEarlyCompletion();
       }
       if (isWindowComplete()) {
         updateLimit(nowNanos);

@@ -10,11 +10,10 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <ul>
  *   <li>Inputs: the {@link Window}s of completed requests.
- *   <li>States: initially inactive, with no limit. The rule becomes active when {@link
- *       SurgeDetector} or {@link DownstreamQueueEstimator} detects an overload, or when a standing
- *       queue has lasted 500 ms and either the peak concurrency has exceeded {@code 1.1 *
- *       previousPeak + 3} in two consecutive windows or the server has run out of capacity. It
- *       becomes inactive again when the limit has not been reached for 1 second.
+ *   <li>States: initially inactive, with no limit. The rule becomes active when a standing queue
+ *       has lasted 500 ms and either the peak concurrency has exceeded {@code 1.1 * previousPeak +
+ *       3} in two consecutive windows or the server has run out of capacity. It becomes inactive
+ *       again when the limit has not been reached for 1 second.
  * </ul>
  *
  * <p>The constants were tuned with {@code HostSimulationTest} and {@code
@@ -45,7 +44,7 @@ public final class BacklogGatedLimitRule implements LimitRule {
   private final LimitRule delegate;
   private final DownstreamQueueEstimator downstream = new DownstreamQueueEstimator();
   private final LimitProbe probe = new LimitProbe(downstream::resetBaseline);
-  private final SurgeDetector surges = new SurgeDetector();
+  private final SlowdownDetector slowdown = new SlowdownDetector();
   private boolean active;
 
   /** The time since the limit was last reached. Used only while the rule is active. */
@@ -90,38 +89,27 @@ public final class BacklogGatedLimitRule implements LimitRule {
     if (!active) {
       downstream.reset();
       probe.reset();
-      surges.updateBaseline(window, downstream.usualProcessingNanos());
+      slowdown.reset();
       return Double.MAX_VALUE;
     }
-    surges.reset(window);
     if (downstreamQueue) {
+      double restoredLimit = slowdown.next(window);
+      if (restoredLimit > 0) {
+        downstream.resetBaseline(window);
+        probe.reset();
+        return Math.max(current, restoredLimit);
+      }
       double probeLimit = probe.next(current, window);
       if (probeLimit > 0) {
         return probeLimit;
       }
       window.addDownstreamDelay(downstream.queueTimeNanos(window));
     }
-    double next = Math.max(delegate.next(current, window), downstream.minConcurrency(window));
+    double next = delegate.next(current, window);
     // The limit is not raised while the number of requests in flight stays below it. Otherwise, the
     // limit could grow enough to admit a large burst, and the resulting backlog would make later
     // requests miss their deadlines.
     return belowLimitNanos > 0 ? Math.min(current, next) : next;
-  }
-
-  /**
-   * Activates the limit if the sample confirms a surge. The first limit is the concurrency that the
-   * server needs at its estimated capacity, plus the target queue length.
-   */
-  @Override
-  public double onCompletion(double limit, Window window) {
-    if (active || !surges.detectOverload(window)) {
-      return limit;
-    }
-    activate();
-    double capacity = surges.capacity();
-    downstream.confirm(capacity);
-    double needed = capacity * downstream.usualProcessingNanos();
-    return Math.min(limit, needed + QueueDelay.targetLength(capacity));
   }
 
   /**
@@ -131,14 +119,10 @@ public final class BacklogGatedLimitRule implements LimitRule {
    */
   @Override
   public double late(double limit, int maxTimelyRequests) {
-    activate();
-    return Math.min(limit, maxTimelyRequests / 2.0);
-  }
-
-  private void activate() {
     active = true;
     belowLimitNanos = 0;
     resetBacklog();
+    return Math.min(limit, maxTimelyRequests / 2.0);
   }
 
   /** Returns whether the number of requests in flight has stayed below the limit for 1 second. */

@@ -16,13 +16,12 @@ import java.util.concurrent.TimeUnit;
  *       prevents a brief shift from fast to slow operations from being mistaken for a queue.
  * </ul>
  *
- * <p>The constants were tuned with {@code DownstreamQueueSimulationTest}. A {@link LimitProbe}
- * detects the case in which the server itself has become slower.
+ * <p>The constants were tuned with {@code DownstreamQueueSimulationTest}. {@link SlowdownDetector}
+ * and {@link LimitProbe} detect the case in which the server itself has become slower.
  */
 final class DownstreamQueueEstimator {
 
   private static final double BASELINE_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
-  private static final double THROUGHPUT_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
@@ -48,9 +47,6 @@ final class DownstreamQueueEstimator {
    */
   private static final double TOLERANCE = 1.25;
 
-  /** The maximum multiple of the usual processing time that {@link #minConcurrency} can cause. */
-  private static final double MAX_ASSUMED_SLOWDOWN = 4;
-
   private double baselineMeanNanos;
   private double baselineMinNanos;
 
@@ -59,12 +55,6 @@ final class DownstreamQueueEstimator {
   private int initialInFlight;
 
   private boolean detected;
-
-  /** The concurrency needed for the peak throughput during a surge, or 0 without a surge. */
-  private double saturatingConcurrency;
-
-  /** The 1-second moving average of the throughput since a surge was confirmed. */
-  private double recentThroughput;
 
   /**
    * Updates the estimate and returns whether a downstream queue has been detected. Must be called
@@ -79,12 +69,6 @@ final class DownstreamQueueEstimator {
       if (!detected && !limited) {
         updateBaseline(window);
       }
-    }
-    if (saturatingConcurrency > 0) {
-      double weight = Math.min(1, window.lengthNanos() / THROUGHPUT_WINDOW_NANOS);
-      recentThroughput += (window.throughput() - recentThroughput) * weight;
-      saturatingConcurrency =
-          Math.max(saturatingConcurrency, recentThroughput * usualProcessingNanos());
     }
     return detected;
   }
@@ -104,36 +88,9 @@ final class DownstreamQueueEstimator {
             || window.mostInFlight() > initialInFlight * GROWTH_FACTOR);
   }
 
-  /**
-   * Records that {@link SurgeDetector} has detected a downstream queue.
-   *
-   * @param capacity the throughput of the saturated server in requests per nanosecond
-   */
-  void confirm(double capacity) {
-    detected = true;
-    recentThroughput = capacity;
-    saturatingConcurrency = capacity * usualProcessingNanos();
-  }
-
-  /**
-   * Returns the lower bound of the limit, or 0 if there is none. If the throughput falls during an
-   * overload, it is more likely that requests have become slower than that the server can process
-   * fewer of them concurrently, so the limit does not follow the throughput down.
-   */
-  double minConcurrency(Window window) {
-    double tolerated = MAX_ASSUMED_SLOWDOWN * window.throughput() * usualProcessingNanos();
-    return window.hasDropsOrTimeouts() ? 0 : Math.min(saturatingConcurrency, tolerated);
-  }
-
-  /** Returns the maximum processing time that is not counted as queue time, or 0 if unknown. */
-  double usualProcessingNanos() {
-    return TOLERANCE * baselineMeanNanos;
-  }
-
   /** Clears the detected queue after the overload has ended. */
   void reset() {
     detected = false;
-    saturatingConcurrency = 0;
   }
 
   private boolean exceedsBaseline(Window window) {
@@ -162,7 +119,7 @@ final class DownstreamQueueEstimator {
 
   /** Returns the estimated downstream queue time per request in the window. */
   long queueTimeNanos(Window window) {
-    double extraNanos = window.meanProcessingNanos() - usualProcessingNanos();
+    double extraNanos = window.meanProcessingNanos() - TOLERANCE * baselineMeanNanos;
     return baselineMeanNanos == 0 ? 0 : (long) Math.max(0, extraNanos);
   }
 

@@ -15,8 +15,9 @@ import java.util.function.Consumer;
  *       second and 50 requests. It then raises the limit, waits until the requests admitted under
  *       the previous limit have completed, and measures the throughput again.
  *   <li>Backoff: a probe that fails only adds latency, so the wait doubles after each failure, up
- *       to 32 measurements. It returns to 4 if the throughput falls by 20%. After a success, the
- *       next probe follows after one measurement.
+ *       to 32 measurements. It returns to 4 if the throughput falls by 20%, or if a probe's gain
+ *       exceeds 10% but is not significant. After a success, the next probe follows after one
+ *       measurement.
  * </ul>
  *
  * <p>The constants were tuned with {@code DownstreamQueueSimulationTest}.
@@ -97,7 +98,7 @@ final class LimitProbe {
     return next;
   }
 
-  /** Discards the state of an overload that has ended, including a running probe. */
+  /** Discards the measurements, the backoff and any running probe. */
   void reset() {
     originalLimit = 0;
     settlingNanos = 0;
@@ -131,7 +132,7 @@ final class LimitProbe {
     measurementsSinceProbe = 0;
     settlingNanos = window.meanTookNanos();
     if (!throughputIncreased()) {
-      wait = Math.min(MAX_WAIT, Math.max(INITIAL_WAIT, 2 * wait));
+      wait = hasGain() ? INITIAL_WAIT : Math.min(MAX_WAIT, Math.max(INITIAL_WAIT, 2 * wait));
       return original;
     }
     wait = 1;
@@ -150,6 +151,11 @@ final class LimitProbe {
         Math.sqrt(
             baselineCompletions / (baselineNanos * baselineNanos)
                 + completions / (elapsedNanos * elapsedNanos));
-    return current > MIN_GAIN * baseline && current - baseline > MIN_DEVIATIONS * deviation;
+    return hasGain() && current - baseline > MIN_DEVIATIONS * deviation;
+  }
+
+  /** Returns whether the throughput increased by more than 10%, possibly by chance. */
+  private boolean hasGain() {
+    return completions / elapsedNanos > MIN_GAIN * baselineCompletions / baselineNanos;
   }
 }

@@ -1,7 +1,5 @@
 package io.actormesh.throttle.adaptive;
 
-import org.jetbrains.annotations.ApiStatus;
-
 /**
  * An algorithm that computes the next concurrency limit from a window of samples. A rule is called
  * by one thread at a time and may keep state between calls.
@@ -15,18 +13,6 @@ public interface LimitRule {
    * @param window the samples collected under the current limit
    */
   double next(double limit, Window window);
-
-  /**
-   * Returns the limit after a sample has been added to the window, which may still be incomplete.
-   * Called for every sample, so it must be fast. The default implementation returns the current
-   * limit.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  default double onCompletion(double limit, Window window) {
-    return limit;
-  }
 
   /**
    * Returns the next limit when more requests are in flight than can complete before their

@@ -69,7 +69,7 @@ public final class QueueDelay implements LimitRule {
       return limit / 2;
     }
     double standing = standingLength(window);
-    double target = targetLength(window.throughput());
+    double target = targetLength(window);
     if (standing > target) {
       double processing = window.throughput() * (window.meanTookNanos() - window.meanWaitedNanos());
       return processing + target;
@@ -93,7 +93,7 @@ public final class QueueDelay implements LimitRule {
 
   /** Returns whether the standing queue in the window exceeded the target length. */
   static boolean hasStandingQueue(Window window) {
-    return standingLength(window) > targetLength(window.throughput());
+    return standingLength(window) > targetLength(window);
   }
 
   /**
@@ -104,9 +104,9 @@ public final class QueueDelay implements LimitRule {
     return window.throughput() * window.leastWaitedNanos();
   }
 
-  /** Returns the target queue length at the given number of requests per nanosecond. */
-  static double targetLength(double throughput) {
-    return Math.max(MIN_TARGET_LENGTH, throughput * TARGET_NANOS);
+  /** Returns the target queue length. */
+  private static double targetLength(Window window) {
+    return Math.max(MIN_TARGET_LENGTH, window.throughput() * TARGET_NANOS);
   }
 
   private static boolean isQueueBottleneck(Window window) {

@@ -36,11 +36,6 @@ public final class SwitchableLimitRule implements LimitRule {
   }
 
   @Override
-  public double onCompletion(double limit, Window window) {
-    return rule.onCompletion(limit, window);
-  }
-
-  @Override
   public double late(double limit, int maxTimelyRequests) {
     return rule.late(limit, maxTimelyRequests);
   }

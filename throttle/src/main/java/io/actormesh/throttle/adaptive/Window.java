@@ -23,12 +23,6 @@ public final class Window {
   private boolean early;
   private boolean late;
 
-  // These fields describe the most recent sample.
-  private long lastLatencyNanos;
-  private long lastProcessingNanos;
-  private long lastRemainingNanos;
-  private int lastInFlight;
-
   void restart(long nowNanos) {
     startNanos = nowNanos;
     endNanos = nowNanos;
@@ -51,11 +45,14 @@ public final class Window {
     full = true;
   }
 
-  /** Records the time that the most recent request had left until its deadline. */
-  void recordTimeLeft(Outcome outcome, long remainingNanos) {
-    lastRemainingNanos = remainingNanos;
-    late |= remainingNanos < 0;
-    early |= outcome == Outcome.SUCCESS && remainingNanos > lastLatencyNanos;
+  /** Records that a request completed with more than half of its timeout remaining. */
+  void markEarlyCompletion() {
+    early = true;
+  }
+
+  /** Records that a request completed after its deadline. */
+  void markDeadlineMissed() {
+    late = true;
   }
 
   /** Extends the window to the given time without adding a sample. */
@@ -73,9 +70,6 @@ public final class Window {
     endNanos = Math.max(endNanos, nowNanos);
     mostInFlight = Math.max(mostInFlight, sampledInFlight);
     inFlightSum += sampledInFlight;
-    lastLatencyNanos = latency;
-    lastProcessingNanos = latency - Math.min(queueDelay, latency);
-    lastInFlight = sampledInFlight;
     if (outcome == Outcome.DROPPED) {
       dropped++;
       return;
@@ -85,7 +79,7 @@ public final class Window {
     leastTookNanos = Math.min(leastTookNanos, latency);
     queueDelaySumNanos += Math.min(queueDelay, latency);
     leastWaitedNanos = Math.min(leastWaitedNanos, queueDelay);
-    minProcessingNanos = Math.min(minProcessingNanos, lastProcessingNanos);
+    minProcessingNanos = Math.min(minProcessingNanos, latency - Math.min(queueDelay, latency));
   }
 
   /** Adds a downstream queueing delay to every successful sample. */
@@ -173,22 +167,5 @@ public final class Window {
   /** Returns the maximum number of requests in flight. */
   public int mostInFlight() {
     return mostInFlight;
-  }
-
-  long endNanos() {
-    return endNanos;
-  }
-
-  long lastProcessingNanos() {
-    return lastProcessingNanos;
-  }
-
-  /** Returns the time from the admission of the most recent request to its deadline. */
-  double lastTimeoutNanos() {
-    return (double) lastLatencyNanos + lastRemainingNanos;
-  }
-
-  int lastInFlight() {
-    return lastInFlight;
   }
 }

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.throttle.simulation.RetryStorm.Protection;
 import io.actormesh.throttle.simulation.Simulation.Result;
+import java.util.List;
 import java.util.Random;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,19 +51,22 @@ class SurgeSimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "INSTANCE, 1.3, 55",
-    "INSTANCE, 5, 50",
-    "POOL, 1.3, 55",
-    "POOL, 2, 75",
-    "SHARED_CPU, 1.3, 85",
-    "SHARED_CPU, 2, 150",
-    "SHARED_CPU, 5, 150"
-  })
-  void tailLatencyStaysLowInFirstMinute(QueueLocation location, double load, double maxP99) {
-    Result result = atHalfLoad(location.behindInstance(1)).run(60 * SECOND, t -> CAPACITY * load);
+  @CsvSource({"1.3, 55", "5, 50"})
+  void tailLatencyStaysLowInFirstMinuteIfInstanceQueues(double load, double maxP99) {
+    Simulation simulation = atHalfLoad(QueueLocation.INSTANCE.behindInstance(1));
+    Result result = simulation.run(60 * SECOND, t -> CAPACITY * load);
     assertThat(result.goodput() / CAPACITY).isGreaterThan(0.97);
     assertThat(result.p99()).isLessThan(maxP99);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"POOL, 1.3", "POOL, 5", "SHARED_CPU, 1.3", "SHARED_CPU, 5"})
+  void tailLatencyIsLowInSecondMinuteIfDependencyQueues(QueueLocation location, double load) {
+    Simulation simulation = atHalfLoad(location.behindInstance(1));
+    simulation.run(60 * SECOND, t -> CAPACITY * load);
+    Result result = simulation.run(60 * SECOND, t -> CAPACITY * load);
+    assertThat(result.goodput() / CAPACITY).isGreaterThan(0.97);
+    assertThat(result.p99()).isLessThan(150);
   }
 
   @ParameterizedTest
@@ -77,6 +82,29 @@ class SurgeSimulationTest {
           assertThat(result.rejected()).as("%s, seed %d, base %s", location, seed, base).isZero();
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 100", "3, 150", "2, 400", "1.5, 600", "1.3, 800", "1.1, 2000"})
+  void admitsLongBurstThatQueuesDownstream(double load, int millis) {
+    for (QueueLocation location : List.of(QueueLocation.POOL, QueueLocation.SHARED_CPU)) {
+      for (int seed = 1; seed <= SEEDS; seed++) {
+        Simulation simulation = location.behindInstance(seed);
+        simulation.run(4 * SECOND, t -> CAPACITY / 2);
+        Result result =
+            simulation.run(5 * SECOND, t -> CAPACITY * (t < millis * MILLI ? load : 0.5));
+        assertThat(result.rejected()).as("%s, seed %d", location, seed).isZero();
+      }
+    }
+  }
+
+  @Test
+  void admitsStepToAlmostFullLoadOnSharedProcessors() {
+    for (int seed = 1; seed <= 40; seed++) {
+      Simulation simulation = atHalfLoad(QueueLocation.SHARED_CPU.behindInstance(seed));
+      Result result = simulation.run(20 * SECOND, t -> CAPACITY * 0.95);
+      assertThat(result.rejected()).as("seed %d", seed).isZero();
     }
   }
 
@@ -112,6 +140,48 @@ class SurgeSimulationTest {
       simulation.serviceTime = random -> serviceTime;
       assertThat(simulation.run(50 * MILLI, t -> CAPACITY / 2).rejected()).isZero();
     }
+  }
+
+  /** Ramps the service time up from its usual value and returns the number of rejections. */
+  private static long slowDown(Simulation simulation, double load, int toMillis, int rampMillis) {
+    double rejected = 0;
+    for (int elapsed = 50; elapsed <= rampMillis; elapsed += 50) {
+      long serviceTime = SERVICE_TIME + (toMillis * MILLI - SERVICE_TIME) * elapsed / rampMillis;
+      simulation.serviceTime = random -> serviceTime;
+      rejected += simulation.run(50 * MILLI, t -> CAPACITY * load).rejected() * 0.05;
+    }
+    return Math.round(rejected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.75, 500", "0.75, 2000", "1, 500", "1, 2000", "1, 5000"})
+  void graduallySlowerDependencyIsNotOverloadEvenIfLoadRises(double load, int rampMillis) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Simulation simulation = atHalfLoad(withoutContention(seed));
+      assertThat(slowDown(simulation, load, 400, rampMillis)).isZero();
+      assertThat(simulation.run(20 * SECOND, t -> CAPACITY * load).rejected()).isZero();
+    }
+  }
+
+  /** Verifies a slowdown beyond half of the timeout, which activates the limit at first. */
+  @ParameterizedTest
+  @CsvSource({"0.25, 800, 2000", "0.5, 600, 50", "0.5, 600, 2000", "0.5, 800, 5000"})
+  void limitIsRemovedIfLatencyDoesNotFallWithConcurrency(double load, int millis, int rampMillis) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Simulation simulation = atHalfLoad(withoutContention(seed));
+      var unused = slowDown(simulation, load, millis, rampMillis);
+      simulation.run(15 * SECOND, t -> CAPACITY * load);
+      assertThat(simulation.run(20 * SECOND, t -> CAPACITY * load).rejected()).isZero();
+    }
+  }
+
+  @Test
+  void limitStaysIfSlowerDependencyHasSmallPool() {
+    Simulation simulation = atHalfLoad(QueueLocation.POOL.behindInstance(1));
+    var unused = slowDown(simulation, 1, 800, 2000);
+    simulation.run(20 * SECOND, t -> CAPACITY);
+    double capacity = QueueLocation.WORKERS / 0.8;
+    assertThat(simulation.run(40 * SECOND, t -> CAPACITY).goodput() / capacity).isGreaterThan(0.6);
   }
 
   /** Verifies a pause after which all requests that arrived in the meantime complete at once. */
