@@ -13,7 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
  *   <li>States: initially inactive, with no limit. The rule becomes active when a standing queue
  *       has lasted 500 ms and either the peak concurrency has exceeded {@code 1.1 * previousPeak +
  *       3} in two consecutive windows or the server has run out of capacity. It becomes inactive
- *       again when the limit has not been reached for 1 second.
+ *       again when the limit has not been reached for 1 second. If requests were dropped or queued
+ *       downstream, an idle period must last 1 minute instead.
  * </ul>
  *
  * <p>The constants were tuned with {@code HostSimulationTest} and {@code
@@ -26,6 +27,13 @@ public final class BacklogGatedLimitRule implements LimitRule {
 
   private static final long MIN_STANDING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long DEACTIVATE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * The factor by which idle time is discounted if the server may have been ejected. Callers eject
+   * a server whose requests time out, so it is idle although the demand persists. Without a limit,
+   * their return would flood the server and cause the next ejection.
+   */
+  private static final int IDLE_DISCOUNT = 60;
 
   /**
    * The factor by which the peak concurrency must grow for a window to count as growing. The new
@@ -49,6 +57,12 @@ public final class BacklogGatedLimitRule implements LimitRule {
 
   /** The time since the limit was last reached. Used only while the rule is active. */
   private long belowLimitNanos;
+
+  /**
+   * Whether requests have been dropped or have queued downstream since the rule became active. A
+   * downstream queue counts because it is detected only when requests are close to their deadlines.
+   */
+  private boolean mayBeEjected;
 
   // While the rule is inactive, these fields track the age of the standing queue and the peak
   // concurrency since it formed.
@@ -90,8 +104,14 @@ public final class BacklogGatedLimitRule implements LimitRule {
       downstream.reset();
       probe.reset();
       slowdown.reset();
+      mayBeEjected = false;
       return Double.MAX_VALUE;
     }
+    if (window.count() == 0) {
+      // An idle period says nothing about the capacity.
+      return current;
+    }
+    mayBeEjected |= downstreamQueue || window.dropped() > 0;
     if (downstreamQueue) {
       double restoredLimit = slowdown.next(window);
       if (restoredLimit > 0) {
@@ -128,7 +148,9 @@ public final class BacklogGatedLimitRule implements LimitRule {
   /** Returns whether the number of requests in flight has stayed below the limit for 1 second. */
   private boolean shouldDeactivate(double limit, Window window) {
     boolean reached = window.mostInFlight() >= (int) limit || window.wasSaturated();
-    belowLimitNanos = reached ? 0 : belowLimitNanos + window.lengthNanos();
+    boolean discounted = mayBeEjected && window.count() == 0;
+    belowLimitNanos =
+        reached ? 0 : belowLimitNanos + window.lengthNanos() / (discounted ? IDLE_DISCOUNT : 1);
     if (belowLimitNanos < DEACTIVATE_AFTER_NANOS) {
       return false;
     }
