@@ -172,7 +172,7 @@ class SubsettingTest {
           .startOpenLoop(400);
     }
 
-    assertThat(peakToMean(measure(mesh, List.of(), 1, 4))).isLessThan(1.15);
+    assertThat(peakToMean(measure(mesh, List.of(), 1, 16))).isLessThan(1.1);
     assertThat(mesh.crossZonePercent()).isLessThan(3);
   }
 
