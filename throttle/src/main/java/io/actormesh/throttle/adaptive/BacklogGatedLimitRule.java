@@ -108,7 +108,7 @@ public final class BacklogGatedLimitRule implements LimitRule {
       return Double.MAX_VALUE;
     }
     if (window.count() == 0) {
-      // An idle period says nothing about the capacity.
+      // An empty window has no samples from which to estimate the capacity.
       return current;
     }
     mayBeEjected |= downstreamQueue || window.dropped() > 0;

@@ -143,7 +143,7 @@ final class HedgeRace<C> {
       recordReply(attempt);
     } else if (code == FailureCode.CANCELLED && (winner != null || attempt != primary)) {
       operation.canceled.increment();
-      // A hedge that started after the winner says nothing about the speed of its endpoint.
+      // A hedge that started after the winner is not a latency sample for its endpoint.
       if (winner != null && attempt.attempt() < winner.attempt()) {
         call.target.route().onOvertaken(attempt.endpoint(), now - attempt.startedNanos(), now);
       }
