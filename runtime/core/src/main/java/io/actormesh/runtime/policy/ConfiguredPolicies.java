@@ -160,8 +160,8 @@ public final class ConfiguredPolicies implements Policies {
    *
    * @hidden
    */
-  @Override
   @ApiStatus.Internal
+  @Override
   public void registerClient(ServiceContract<?> contract) {
     List<OperationDefaults> operations = OperationDefaults.of(contract);
     synchronized (this) {
