@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.Draining;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
@@ -154,10 +155,17 @@ class ForKeyTest {
   void oneWayMessagesAndStreamsReachEntity(MeshCluster mesh) throws Exception {
     ServiceClient<Counter.Command> entity = counters(mesh).forKey("stream");
     get(entity.tell(new Counter.Add(5)));
-    Source<Count, NotUsed> counts = get(entity.ask(Counter.Follow::new));
-    assertThat(get(counts.runWith(Sink.seq(), mesh.node(0).system())))
-        .extracting(Count::id)
-        .containsExactly("stream", "stream");
+    // Partitions may still be moving to the node that joined last, which ends their open streams.
+    await()
+        .atMost(60, SECONDS)
+        .ignoreExceptionsMatching(failure -> failure.getCause() instanceof Draining)
+        .untilAsserted(
+            () -> {
+              Source<Count, NotUsed> counts = get(entity.ask(Counter.Follow::new));
+              assertThat(get(counts.runWith(Sink.seq(), mesh.node(0).system())))
+                  .extracting(Count::id)
+                  .containsExactly("stream", "stream");
+            });
   }
 
   @Test

@@ -70,7 +70,15 @@ class CommandLineTest {
     assertThat(meshctl("explain", "greeter", "--operation", "greet").out())
         .contains("would be routed to ", "Reason: ");
     assertThat(meshctl("graph", "--idle").out()).containsPattern("application code +greeter ");
-    assertThat(meshctl("graph", "--idle", "--instances").out()).contains("greeter@" + other);
+    // The balancer picks at random, so the first calls may all go to one node.
+    await()
+        .atMost(30, SECONDS)
+        .untilAsserted(
+            () -> {
+              assertThat(greet(mesh)).isTrue();
+              assertThat(meshctl("graph", "--idle", "--instances").out())
+                  .contains("greeter@" + other);
+            });
     assertThat(meshctl("top", "-n", "1").out()).contains("greeter", "CALLS/S");
   }
 
