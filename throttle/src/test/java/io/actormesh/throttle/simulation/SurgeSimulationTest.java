@@ -184,7 +184,7 @@ class SurgeSimulationTest {
     assertThat(simulation.run(40 * SECOND, t -> CAPACITY).goodput() / capacity).isGreaterThan(0.6);
   }
 
-  /** Verifies a pause after which all requests that arrived in the meantime complete at once. */
+  /** Simulates a pause, after which all pending requests complete simultaneously. */
   @ParameterizedTest
   @CsvSource({"200, 0.5", "800, 0.5", "400, 1.5"})
   void pauseIsNotOverload(int millis, double load) {

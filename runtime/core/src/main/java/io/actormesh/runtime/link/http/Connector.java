@@ -92,7 +92,7 @@ final class Connector {
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(250, share))
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.SO_KEEPALIVE, true)
-            // A second ByteBuf implementation would slow down the code shared with the ingress.
+            // Use the ingress's allocator, so that shared code sees only one ByteBuf class.
             .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             // A failed write must not discard an early response that has not been read yet.
             .option(ChannelOption.AUTO_CLOSE, false)
