@@ -1,5 +1,7 @@
 package io.actormesh.runtime.memory;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ public final class BufferAccount {
 
   private final BufferBudget budget;
   private final @Nullable Runnable onEviction;
+
+  /** The actions that free buffers on eviction, or null if none was ever registered. */
+  private @Nullable List<Runnable> releaseActions;
 
   private long bufferedBytes;
 
@@ -90,6 +95,19 @@ public final class BufferAccount {
     return evicted;
   }
 
+  synchronized void addReleaseAction(Runnable action) {
+    if (releaseActions == null) {
+      releaseActions = new ArrayList<>(1);
+    }
+    releaseActions.add(action);
+  }
+
+  synchronized void removeReleaseAction(Runnable action) {
+    if (releaseActions != null) {
+      releaseActions.remove(action);
+    }
+  }
+
   /** Returns all of this account's bytes to the budget. Later changes are ignored. */
   public synchronized void close() {
     closed = true;
@@ -139,6 +157,7 @@ public final class BufferAccount {
    * has no bytes charged to the budget.
    */
   boolean evict() {
+    List<Runnable> actions;
     synchronized (this) {
       if (closed || onEviction == null || chargedBytes == 0) {
         return false;
@@ -148,7 +167,9 @@ public final class BufferAccount {
       evictedBytes = chargedBytes;
       budget.addPendingRelease(evictedBytes);
       setChargedBytes(0);
+      actions = releaseActions == null ? List.of() : List.copyOf(releaseActions);
     }
+    actions.forEach(Runnable::run);
     onEviction.run();
     return true;
   }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.memory;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reports the size of one buffer to a {@link BufferAccount}. Must be used by only one thread at a
  * time.
@@ -9,6 +11,7 @@ public final class BufferClaim {
   private final BufferAccount account;
   private long size;
   private boolean closed;
+  private @Nullable Runnable releaseAction;
 
   BufferClaim(BufferAccount account) {
     this.account = account;
@@ -35,10 +38,26 @@ public final class BufferClaim {
     resize(size + bytes);
   }
 
+  /**
+   * Registers an action that frees the buffer as soon as the account is evicted. A buffer that is
+   * not owned by the connection's event loop needs one, because the budget gives its memory to
+   * other connections when the channel closes, even if the owner has not run yet.
+   *
+   * @param action runs on any thread, and must neither block nor use this claim
+   */
+  public void releaseOnEviction(Runnable action) {
+    releaseAction = action;
+    account.addReleaseAction(action);
+  }
+
   /** Sets the size to zero. Later changes are ignored. */
   public void close() {
     resize(0);
     closed = true;
+    if (releaseAction != null) {
+      account.removeReleaseAction(releaseAction);
+      releaseAction = null;
+    }
   }
 
   /** Returns whether the account was evicted, in which case the owner must free its buffer. */

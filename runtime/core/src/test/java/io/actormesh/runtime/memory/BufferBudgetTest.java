@@ -37,6 +37,20 @@ class BufferBudgetTest {
   }
 
   @Test
+  void evictionFreesTheBuffersOfOpenClaimsBeforeItNotifiesTheOwner() {
+    BufferAccount account = openAccount("stalled", 50);
+    account.newClaim().releaseOnEviction(() -> evicted.add("open buffer"));
+    BufferClaim finished = account.newClaim();
+    finished.releaseOnEviction(() -> evicted.add("closed buffer"));
+    finished.close();
+    now += 5 * SECOND;
+
+    var unused = openAccount("new", 40);
+
+    assertThat(evicted).containsExactly("open buffer", "stalled");
+  }
+
+  @Test
   void tinyReleaseDoesNotCountAsProgress() {
     BufferAccount slow = openAccount("slow", 30);
     now += 5 * SECOND;

@@ -1,20 +1,19 @@
 package io.actormesh.runtime.ingress.stream;
 
-import java.io.ByteArrayOutputStream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a byte stream into lines. A line ends with LF or CRLF, or at the end of the input. Buffers
- * at most one chunk and one partial line. Not thread-safe.
+ * at most one chunk and one partial line. Thread-safe, so that a memory budget can clear it from
+ * another thread.
  */
 final class LineSplitter {
 
   private static final byte[] EMPTY = {};
-  private static final int MAX_REUSED_BYTES = 4096;
 
   private final int limit;
-  private ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+  private final PagedBuffer partialLine = new PagedBuffer();
   private byte[] chunk = EMPTY;
   private int position;
   private long lineNumber;
@@ -34,13 +33,13 @@ final class LineSplitter {
   }
 
   /** Adds the next chunk. All lines of the previous chunk must have been consumed. */
-  void add(ByteString bytes) {
+  synchronized void add(ByteString bytes) {
     chunk = bytes.toArrayUnsafe();
     position = 0;
   }
 
   /** Returns the next line without its terminator, or null if another chunk is needed. */
-  byte @Nullable [] next() throws TooLongException {
+  synchronized byte @Nullable [] next() throws TooLongException {
     for (int i = position; i < chunk.length; i++) {
       if (chunk[i] == '\n') {
         appendUpTo(i);
@@ -55,28 +54,28 @@ final class LineSplitter {
   }
 
   /** Discards the buffered input and frees its memory. */
-  void clear() {
-    partialLine = new ByteArrayOutputStream();
+  synchronized void clear() {
+    partialLine.clear();
     chunk = EMPTY;
     position = 0;
   }
 
-  /** Returns the maximum number of bytes that the splitter's buffers may currently occupy. */
-  long bufferedBytes() {
+  /** Returns the size of the buffers, including the copy that completes the partial line. */
+  synchronized long bufferedBytes() {
     return chunk.length + 2L * partialLine.size();
   }
 
   /**
    * Returns the unterminated last line at the end of the input, or null if there is no such line.
    */
-  byte @Nullable [] last() throws TooLongException {
+  synchronized byte @Nullable [] last() throws TooLongException {
     return partialLine.size() == 0 ? null : finishLine();
   }
 
   /**
    * Returns the 1-based number of the line that was most recently returned or rejected as too long.
    */
-  long lineNumber() {
+  synchronized long lineNumber() {
     return lineNumber;
   }
 
@@ -86,17 +85,12 @@ final class LineSplitter {
       lineNumber++;
       throw new TooLongException();
     }
-    partialLine.write(chunk, position, end - position);
+    partialLine.append(chunk, position, end);
   }
 
   private byte[] finishLine() throws TooLongException {
     lineNumber++;
-    byte[] line = partialLine.toByteArray();
-    if (line.length > MAX_REUSED_BYTES) {
-      partialLine = new ByteArrayOutputStream();
-    } else {
-      partialLine.reset();
-    }
+    byte[] line = partialLine.take();
     boolean endsWithCr = line.length > 0 && line[line.length - 1] == '\r';
     byte[] content = endsWithCr ? java.util.Arrays.copyOf(line, line.length - 1) : line;
     if (content.length > limit) {

@@ -94,6 +94,11 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
     }
 
     @Override
+    public void preStart() {
+      memory.releaseOnEviction(lines::clear);
+    }
+
+    @Override
     public void onTimer(Object key) {
       completeStage();
     }
@@ -109,18 +114,16 @@ public final class NdjsonElements extends GraphStage<FlowShape<ByteString, Objec
     }
 
     private void advance() {
-      if (memory.isEvicted()) {
-        // The budget no longer counts this stream's bytes, so it must not buffer more of them.
-        lines.clear();
-        onInputFailure(clientDisconnected());
-        return;
-      }
       try {
         byte[] next = nextLine();
         // Also charge the line that is about to be emitted, because its element may stay in memory
         // until the service consumes it.
         memory.resize(lines.bufferedBytes() + (next == null ? 0 : next.length));
-        if (next != null) {
+        // Check after reading, because an eviction may have removed the start of this line.
+        if (memory.isEvicted()) {
+          lines.clear();
+          onInputFailure(clientDisconnected());
+        } else if (next != null) {
           push(out, decoder.read(next, lines.lineNumber()));
         } else if (upstreamFinished) {
           completeStage();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.memory.BufferBudget;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.BoundedSourceQueue;
@@ -27,6 +28,7 @@ class NdjsonElementsTest {
 
   private final BufferBudget budget = new BufferBudget("buffers", BUDGET_BYTES, () -> 0);
   private final CompletableFuture<Object> bodyFailure = new CompletableFuture<>();
+  private final AtomicInteger decodedLines = new AtomicInteger();
 
   @AfterAll
   static void stop() {
@@ -45,6 +47,17 @@ class NdjsonElementsTest {
   }
 
   @Test
+  void evictedStreamDoesNotEmitTheRestOfItsPartialLine() {
+    BoundedSourceQueue<ByteString> body = startWithPartialLine().first();
+
+    budget.openPinned().add(BUDGET_BYTES / 2);
+    var unused = body.offer(ByteString.fromString("rest\n"));
+
+    await().until(bodyFailure::isCompletedExceptionally);
+    assertThat(decodedLines).hasValue(0);
+  }
+
+  @Test
   void partialLineIsFreedWhileTheRestOfACanceledBodyIsDiscarded() {
     startWithPartialLine().second().shutdown();
 
@@ -55,7 +68,7 @@ class NdjsonElementsTest {
   private Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch> startWithPartialLine() {
     NdjsonElements elements =
         new NdjsonElements(
-            (json, number) -> json,
+            (json, number) -> decodedLines.incrementAndGet(),
             bodyFailure,
             budget.open(() -> {}).newClaim(),
             BUDGET_BYTES,
