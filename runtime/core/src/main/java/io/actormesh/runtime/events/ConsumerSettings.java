@@ -1,0 +1,71 @@
+package io.actormesh.runtime.events;
+
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The settings with which the events of a service are delivered to an {@link EventProcessor}.
+ *
+ * @param name the name of the consumer. Only built-in consumers, such as those of views and topics,
+ *     may have a name that contains {@code :}, {@code /}, {@code @} or an uppercase letter
+ * @param service the keyed service whose events are delivered
+ * @param fromBeginning whether the first registration includes the events that are already stored
+ * @param concurrency the maximum number of keys in flight on one node
+ * @param timeout the time limit of one {@link EventProcessor#process} call
+ * @param maxBatch the maximum number of stored events in one {@link EventBatch}
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ConsumerSettings(
+    String name,
+    String service,
+    boolean fromBeginning,
+    int concurrency,
+    Duration timeout,
+    int maxBatch) {
+  private static final Pattern NAME = Pattern.compile("[a-z0-9._-]{1,100}");
+  private static final int DEFAULT_CONCURRENCY = 64;
+  private static final int MAX_CONCURRENCY = 1024;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+  public ConsumerSettings {
+    if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
+      throw new IllegalArgumentException(
+          "concurrency: " + concurrency + " (expected: 1 to " + MAX_CONCURRENCY + ")");
+    }
+    if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(Duration.ofHours(1)) > 0) {
+      throw new IllegalArgumentException("timeout: " + timeout + " (expected: 1 ms to 1 hour)");
+    }
+    if (maxBatch < 1) {
+      throw new IllegalArgumentException("maxBatch: " + maxBatch + " (expected: >= 1)");
+    }
+  }
+
+  /** Returns the default settings of a consumer that the application declares. */
+  static ConsumerSettings of(String name, String service, boolean fromBeginning) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "name: '" + name + "' (expected: 1 to 100 characters from a-z, 0-9, '-', '_' and '.')");
+    }
+    return builtIn(name, service, fromBeginning);
+  }
+
+  /** Returns the default settings of a built-in consumer, whose name is not validated. */
+  public static ConsumerSettings builtIn(String name, String service, boolean fromBeginning) {
+    return new ConsumerSettings(
+        name, service, fromBeginning, DEFAULT_CONCURRENCY, DEFAULT_TIMEOUT, 1);
+  }
+
+  public ConsumerSettings withConcurrency(int keys) {
+    return new ConsumerSettings(name, service, fromBeginning, keys, timeout, maxBatch);
+  }
+
+  public ConsumerSettings withTimeout(Duration limit) {
+    return new ConsumerSettings(name, service, fromBeginning, concurrency, limit, maxBatch);
+  }
+
+  public ConsumerSettings withMaxBatch(int events) {
+    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, events);
+  }
+}

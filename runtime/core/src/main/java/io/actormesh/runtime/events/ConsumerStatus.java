@@ -1,0 +1,27 @@
+package io.actormesh.runtime.events;
+
+import java.time.Instant;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The backlog of a registered consumer in the whole mesh.
+ *
+ * @param pendingEvents the number of events that have not been acknowledged
+ * @param oldestPending the time of the oldest pending event, or null if there is none
+ * @param parkedKeys the number of keys whose first pending event has failed
+ * @param runningOn the nodes that run the consumer. If there are none, the backlog only grows
+ * @param missingOn the nodes that host the source service but do not run the consumer. The events of
+ *     their partitions stay pending
+ * @hidden
+ */
+@ApiStatus.Internal
+public record ConsumerStatus(
+    String name,
+    String service,
+    long pendingEvents,
+    @Nullable Instant oldestPending,
+    long parkedKeys,
+    List<String> runningOn,
+    List<String> missingOn) {}

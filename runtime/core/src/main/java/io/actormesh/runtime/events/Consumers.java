@@ -1,0 +1,65 @@
+package io.actormesh.runtime.events;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumers of a node, and the operations on the consumers of the whole mesh. The latter work
+ * through the database, on any node that hosts a service with stored state. No method blocks. A
+ * stage fails with {@link IllegalArgumentException} if the consumer is not registered. Thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public interface Consumers {
+
+  /**
+   * Registers a consumer in the database, unless it is registered already, and starts delivering the
+   * events of this node's partitions. May be called before or after the source service has started
+   * on this node. If the database is unreachable, the registration is retried in the background.
+   *
+   * @return a stage that completes when the consumer is registered
+   * @throws IllegalArgumentException if this node does not host the source service, or already runs
+   *     a consumer with this name
+   */
+  CompletionStage<Done> add(ConsumerSettings settings, EventProcessor processor);
+
+  /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */
+  CompletionStage<Done> stop(String consumer);
+
+  /**
+   * Deletes the registration and the pending events of a consumer. The stage fails with {@link
+   * IllegalStateException} if a node still runs the consumer.
+   */
+  CompletionStage<Done> remove(String consumer);
+
+  /** Returns the counters of the consumers that run on this node. */
+  List<ConsumerStats> stats();
+
+  /**
+   * Returns the status of all registered consumers, ordered by name, including those that no node
+   * runs. The list is empty if this node has no database.
+   */
+  CompletionStage<List<ConsumerStatus>> status();
+
+  /** Returns up to {@code limit} keys whose first pending event has failed. */
+  CompletionStage<List<ParkedKey>> parked(String consumer, int limit);
+
+  /**
+   * Ends the backoff of a parked key, or of all parked keys if the key is null. The node that holds
+   * the key retries it within about a second.
+   *
+   * @return a stage with the number of affected keys
+   */
+  CompletionStage<Integer> retry(String consumer, @Nullable String key);
+
+  /**
+   * Acknowledges the event at which a key is parked, without delivering it.
+   *
+   * @return a stage with false if the key is not parked at this sequence number
+   */
+  CompletionStage<Boolean> skip(String consumer, String key, long sequenceNumber);
+}
