@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A real PostgreSQL server on the loopback interface, with a temporary data directory. */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
 
   /**
    * The command prefix that switches to the user {@code nobody}, because PostgreSQL refuses to run
@@ -46,7 +46,7 @@ final class PostgresServer implements AutoCloseable {
    * Starts a server and waits until it accepts connections. Skips the test if PostgreSQL is not
    * installed.
    */
-  static PostgresServer start() throws IOException, InterruptedException {
+  public static PostgresServer start() throws IOException, InterruptedException {
     Optional<Path> bin = findBinDirectory();
     assumeTrue(bin.isPresent(), "PostgreSQL is not installed");
     PostgresServer server = new PostgresServer(bin.orElseThrow(), newFolder(), UnusedPorts.next());
@@ -79,6 +79,24 @@ final class PostgresServer implements AutoCloseable {
         "--no-sync");
     standby.startProcess();
     return standby;
+  }
+
+  /** Starts a new server and copies this database into it with pg_dump and pg_restore. */
+  public PostgresServer dumpAndRestore() throws IOException, InterruptedException {
+    String dump = folder.resolve("dump").toString();
+    runAndWait("pg_dump", "--format=custom", "--no-sync", "--file=" + dump, "--dbname=" + uri());
+    PostgresServer restored = start();
+    try {
+      restored.runAndWait("pg_restore", "--exit-on-error", "--dbname=" + restored.uri(), dump);
+      return restored;
+    } catch (IOException | InterruptedException | RuntimeException | Error failed) {
+      restored.close();
+      throw failed;
+    }
+  }
+
+  private String uri() {
+    return "postgresql://shop@127.0.0.1:" + port + "/postgres";
   }
 
   /** Requires password authentication for the given user. */
@@ -141,7 +159,7 @@ final class PostgresServer implements AutoCloseable {
    * Starts the server process on the existing data directory and waits until it accepts
    * connections.
    */
-  void startProcess() throws IOException {
+  public void startProcess() throws IOException {
     process =
         run(
             "postgres",
@@ -159,7 +177,7 @@ final class PostgresServer implements AutoCloseable {
   }
 
   /** Stops the server without a clean shutdown, to simulate a crash. */
-  void crash() throws InterruptedException {
+  public void crash() throws InterruptedException {
     Process running = process;
     if (running != null) {
       // SIGQUIT also stops the child processes. SIGKILL would leak them and their shared memory.
@@ -183,7 +201,7 @@ final class PostgresServer implements AutoCloseable {
     return port;
   }
 
-  String url() {
+  public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
   }
 
@@ -197,15 +215,15 @@ final class PostgresServer implements AutoCloseable {
     return "actormesh.state { url = \"" + url + "\", user = shop }\n";
   }
 
-  long count(String table) throws SQLException {
+  public long count(String table) throws SQLException {
     return Sql.count(url(), table);
   }
 
-  void execute(String sql) throws SQLException {
+  public void execute(String sql) throws SQLException {
     Sql.execute(url(), sql);
   }
 
-  String log() throws IOException {
+  public String log() throws IOException {
     return Files.readString(folder.resolve("log"));
   }
 

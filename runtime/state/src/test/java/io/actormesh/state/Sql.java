@@ -7,11 +7,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** Runs statements as the user {@code shop}, each on a new connection. */
-final class Sql {
+public final class Sql {
 
   private Sql() {}
 
-  static Connection connect(String url) throws SQLException {
+  public static Connection connect(String url) throws SQLException {
     return DriverManager.getConnection(url, "shop", "");
   }
 
