@@ -149,6 +149,16 @@ public final class Operation<C> {
     return settings.idempotent();
   }
 
+  /** Returns whether calls with the same idempotency key persist their events only once. */
+  public boolean deduplicated() {
+    return settings.retention() != null;
+  }
+
+  /** Returns the retention time of idempotency keys, or empty unless {@link #deduplicated}. */
+  public Optional<Duration> idempotencyKeyRetention() {
+    return Optional.ofNullable(settings.retention());
+  }
+
   /** Returns whether the operation is hidden from HTTP clients. */
   public boolean internal() {
     return settings.internal();

@@ -19,6 +19,7 @@ public final class OperationBuilder {
   private @Nullable String replyField;
   private @Nullable Duration deadline;
   private @Nullable Priority priority;
+  private @Nullable Duration retention;
 
   OperationBuilder() {}
 
@@ -42,6 +43,23 @@ public final class OperationBuilder {
   @CanIgnoreReturnValue
   public OperationBuilder idempotent() {
     idempotent = true;
+    return this;
+  }
+
+  /**
+   * Declares the operation deduplicated: calls with the same idempotency key persist their events
+   * only once, and a repeated call receives the first reply. The key comes from the {@code
+   * Idempotency-Key} header or from the client. A call without a key gets one from the mesh, so
+   * that the mesh can retry it after a lost connection.
+   *
+   * <p>The operation must have a reply, and must not use streams or other actor references. Its
+   * service must be keyed and event-sourced, and must store its events in PostgreSQL or H2.
+   *
+   * @param retention the minimum time for which a key is remembered, from 1 second to 3,650 days
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder deduplicated(Duration retention) {
+    this.retention = requireNonNull(retention, "retention");
     return this;
   }
 
@@ -129,6 +147,7 @@ public final class OperationBuilder {
           "deadline " + deadline + " is not positive",
           "use a deadline greater than zero");
     }
-    return new OperationSettings(effectiveName, idempotent, internal, deadline, priority);
+    return new OperationSettings(
+        effectiveName, idempotent, internal, deadline, priority, retention);
   }
 }

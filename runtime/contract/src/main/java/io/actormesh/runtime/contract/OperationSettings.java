@@ -13,4 +13,5 @@ record OperationSettings(
     boolean idempotent,
     boolean internal,
     @Nullable Duration deadline,
-    @Nullable Priority priority) {}
+    @Nullable Priority priority,
+    @Nullable Duration retention) {}

@@ -95,8 +95,11 @@ final class ProtocolReader<C> {
     Optional<Operation.Reply> reply = replies.read(message, properties, supplied.reply());
     Optional<Operation.Argument> argument = streams.readArgument(message, properties, supplied);
     CompositeShape shape = shapes.readMessage(message, layout, supplied);
-    return reply.map(
-        replySpec -> new Operation<>(message, shape, replySpec, argument, operationSettings));
+    Optional<Operation<C>> operation =
+        reply.map(
+            replySpec -> new Operation<>(message, shape, replySpec, argument, operationSettings));
+    operation.ifPresent(each -> DeduplicationRules.check(each, findings));
+    return operation;
   }
 
   private boolean checkDeclaration(Class<?> message) {

@@ -111,6 +111,15 @@ public final class Call<C> implements LimitedCall, Work {
    */
   public @Nullable String entityKey;
 
+  /**
+   * The idempotency key, or null if the call has none or its {@link #scope} has not assigned it
+   * yet. It is written before the call starts, or under the scope's lock.
+   */
+  @Nullable String idempotencyKey;
+
+  /** The delivery that supplies the idempotency key, or null. */
+  @Nullable IdempotencyScope scope;
+
   /** The estimated heap size of the message in bytes, or 0 if it is unknown. */
   int messageBytes;
 
@@ -310,6 +319,14 @@ public final class Call<C> implements LimitedCall, Work {
   @Override
   public @Nullable Object resolveEntityKey() {
     return target.route().resolveEntityKey(this);
+  }
+
+  /** Returns the idempotency key to send, or null. Call this only after picking an endpoint. */
+  public @Nullable String idempotencyKey() {
+    if (scope != null) {
+      scope.assignKeys(this);
+    }
+    return idempotencyKey;
   }
 
   @Override

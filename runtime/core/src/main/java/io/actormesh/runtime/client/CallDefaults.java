@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param owner the name of the calling service for calls without a parent, or null to use the
  *     node's name
  * @param entityKey the key of the target entity, or null if the client has none
+ * @param idempotencyKey the idempotency key of the calls, or null
+ * @param scope the source of the keys for calls without an idempotency key, or null
  */
 record CallDefaults(
     @Nullable Duration deadline,
@@ -27,10 +29,12 @@ record CallDefaults(
     @Nullable Session session,
     boolean detached,
     @Nullable String owner,
-    @Nullable String entityKey) {
+    @Nullable String entityKey,
+    @Nullable String idempotencyKey,
+    @Nullable IdempotencyScope scope) {
 
   static final CallDefaults DEFAULT =
-      new CallDefaults(null, null, null, Baggage.EMPTY, null, false, null, null);
+      new CallDefaults(null, null, null, Baggage.EMPTY, null, false, null, null, null, null);
 
   CallDefaults withDeadline(Duration newDeadline) {
     return new CallDefaults(
@@ -41,22 +45,51 @@ record CallDefaults(
         session,
         detached,
         owner,
-        entityKey);
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults withPriority(Priority newPriority) {
     return new CallDefaults(
-        deadline, newPriority, context, baggage, session, detached, owner, entityKey);
+        deadline,
+        newPriority,
+        context,
+        baggage,
+        session,
+        detached,
+        owner,
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults onBehalfOf(CallContext parent) {
     return new CallDefaults(
-        deadline, priority, parent, baggage, session, detached, owner, entityKey);
+        deadline,
+        priority,
+        parent,
+        baggage,
+        session,
+        detached,
+        owner,
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults detachedFor(Duration newDeadline) {
     return new CallDefaults(
-        requirePositive(newDeadline), priority, context, baggage, session, true, owner, entityKey);
+        requirePositive(newDeadline),
+        priority,
+        context,
+        baggage,
+        session,
+        true,
+        owner,
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults withHeader(String name, String value) {
@@ -68,21 +101,61 @@ record CallDefaults(
         session,
         detached,
         owner,
-        entityKey);
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults withSession(Session newSession) {
     return new CallDefaults(
-        deadline, priority, context, baggage, newSession, detached, owner, entityKey);
+        deadline,
+        priority,
+        context,
+        baggage,
+        newSession,
+        detached,
+        owner,
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults withOwner(String service) {
     return new CallDefaults(
-        deadline, priority, context, baggage, session, detached, service, entityKey);
+        deadline,
+        priority,
+        context,
+        baggage,
+        session,
+        detached,
+        service,
+        entityKey,
+        idempotencyKey,
+        scope);
   }
 
   CallDefaults withEntityKey(String key) {
-    return new CallDefaults(deadline, priority, context, baggage, session, detached, owner, key);
+    return new CallDefaults(
+        deadline, priority, context, baggage, session, detached, owner, key, idempotencyKey, scope);
+  }
+
+  CallDefaults withIdempotencyKey(String key) {
+    return new CallDefaults(
+        deadline, priority, context, baggage, session, detached, owner, entityKey, key, scope);
+  }
+
+  CallDefaults withScope(IdempotencyScope newScope) {
+    return new CallDefaults(
+        deadline,
+        priority,
+        context,
+        baggage,
+        session,
+        detached,
+        owner,
+        entityKey,
+        idempotencyKey,
+        newScope);
   }
 
   private static Duration requirePositive(Duration deadline) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
@@ -11,7 +12,9 @@ import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /** A factory for the calls to one service. */
 final class CallFactory<C> {
@@ -84,10 +87,25 @@ final class CallFactory<C> {
     Call<C> call = new Call<>(path, target, message, settings, completionListener);
     call.messageBytes = options.messageBytes();
     call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
+    call.idempotencyKey =
+        options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
+    if (call.idempotencyKey == null && operation.deduplicated()) {
+      supplyIdempotencyKey(call, source.scope());
+    }
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;
     }
     return call;
+  }
+
+  private void supplyIdempotencyKey(Call<C> call, @Nullable IdempotencyScope scope) {
+    if (scope == null) {
+      RandomGenerator random = environment.node().random();
+      call.idempotencyKey = IdempotencyKeys.forCall(random.nextLong(), random.nextLong());
+    } else {
+      call.scope = scope;
+      scope.add(call);
+    }
   }
 }

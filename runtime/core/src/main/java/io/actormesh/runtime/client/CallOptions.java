@@ -1,6 +1,7 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *     budget of a service in the same process, or 0 if the size is unknown
  * @param entityKey the key of the target entity, or null to use the key of {@link
  *     ServiceClient#forKey} or of the message
+ * @param idempotencyKey the idempotency key of a call to a deduplicated operation, or null to use
+ *     the key of {@link ServiceClient#withIdempotencyKey} or a key that the mesh supplies
  */
 public record CallOptions(
     @Nullable Duration deadline,
@@ -45,7 +48,40 @@ public record CallOptions(
     boolean inline,
     @Nullable CallReport report,
     int messageBytes,
-    @Nullable String entityKey) {
+    @Nullable String entityKey,
+    @Nullable String idempotencyKey) {
+
+  /** Creates options without an idempotency key. */
+  public CallOptions(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      @Nullable String caller,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      int flow,
+      @Nullable String route,
+      Baggage baggage,
+      @Nullable Session session,
+      boolean inline,
+      @Nullable CallReport report,
+      int messageBytes,
+      @Nullable String entityKey) {
+    this(
+        deadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        entityKey,
+        null);
+  }
 
   /** Creates options without an entity key. */
   public CallOptions(
@@ -99,6 +135,9 @@ public record CallOptions(
     if (identity != null) {
       Identity.require(identity);
     }
+    if (idempotencyKey != null && !isSuppliedKey(idempotencyKey)) {
+      IdempotencyKeys.require(idempotencyKey);
+    }
   }
 
   /**
@@ -128,7 +167,8 @@ public record CallOptions(
         inline,
         report,
         messageBytes,
-        entityKey);
+        entityKey,
+        idempotencyKey);
   }
 
   /** Returns a copy of these options with the given entity key. */
@@ -146,6 +186,36 @@ public record CallOptions(
         inline,
         report,
         messageBytes,
+        key,
+        idempotencyKey);
+  }
+
+  /**
+   * Returns a copy of these options with the given idempotency key.
+   *
+   * @throws IllegalArgumentException if the key is invalid; see {@link
+   *     ServiceClient#withIdempotencyKey}
+   */
+  public CallOptions withIdempotencyKey(String key) {
+    return new CallOptions(
+        deadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        entityKey,
         key);
+  }
+
+  /** A call from another cluster can carry a key that the calling mesh supplied. */
+  private static boolean isSuppliedKey(String key) {
+    return IdempotencyKeys.isSupplied(key) && IdempotencyKeys.isWellFormed(key);
   }
 }

@@ -30,6 +30,9 @@ final class DefaultsText {
       // An invalid key must remain invalid, but URL encoding would replace an unpaired surrogate.
       text.add("key=" + (HeldPartitions.validateKey("key", key).isEmpty() ? encode(key) : ""));
     }
+    if (defaults.idempotencyKey() != null) {
+      text.add("idempotency-key=" + encode(defaults.idempotencyKey()));
+    }
     if (defaults.deadline() != null) {
       text.add((defaults.detached() ? "detached=" : "deadline=") + defaults.deadline());
     }
@@ -59,6 +62,7 @@ final class DefaultsText {
       defaults =
           switch (name) {
             case "key" -> defaults.withEntityKey(value);
+            case "idempotency-key" -> defaults.withIdempotencyKey(value);
             case "deadline" -> defaults.withDeadline(duration(value));
             case "detached" -> defaults.detachedFor(duration(value));
             case "priority" -> defaults.withPriority(Priority.valueOf(value));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
@@ -118,6 +119,11 @@ final class RoutedClient<C> implements ServiceClient<C> {
   @Override
   public RoutedClient<C> forKey(String key) {
     return with(defaults.withEntityKey(requireNonNull(key, "key")));
+  }
+
+  @Override
+  public ServiceClient<C> withIdempotencyKey(String key) {
+    return with(defaults.withIdempotencyKey(IdempotencyKeys.require(key)));
   }
 
   @Override

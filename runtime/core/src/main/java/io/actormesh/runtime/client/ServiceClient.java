@@ -84,6 +84,23 @@ public interface ServiceClient<C> {
   }
 
   /**
+   * Returns a client whose calls have the given idempotency key. A repeated call with the same key
+   * to the same operation and entity receives the first reply instead of running again. The
+   * returned client is cheap to create. Downstream calls do not inherit the key.
+   *
+   * <p>A call fails with {@code MESH-BAD-REQUEST} unless its operation is {@linkplain
+   * io.actormesh.runtime.contract.OperationBuilder#deduplicated deduplicated}, and with {@code
+   * MESH-IDEMPOTENCY-KEY-REUSED} if the key was used with a different message.
+   *
+   * @param key 1 to 255 printable ASCII characters, such as a UUID
+   * @throws IllegalArgumentException if the key is invalid
+   */
+  default ServiceClient<C> withIdempotencyKey(String key) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement withIdempotencyKey");
+  }
+
+  /**
    * Returns a client whose calls use the given deadline. If a parent call has an earlier deadline,
    * the earlier deadline applies.
    */
