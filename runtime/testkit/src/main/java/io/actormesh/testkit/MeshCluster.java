@@ -7,6 +7,8 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.testkit.MeshClusterBuilder.Spec;
 import java.net.URI;
 import java.time.Duration;
@@ -73,6 +75,12 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return firstRunning().external(service);
+  }
+
+  /** Returns the first running node's client for a view. */
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return firstRunning().view(view);
   }
 
   /** Returns the first running node's {@link Entities} API for a keyed service. */

@@ -44,6 +44,13 @@ final class SchemaText {
     return schema.text.toString();
   }
 
+  /** Returns the schema of a single value. */
+  static String of(Shape shape) {
+    SchemaText schema = new SchemaText();
+    schema.append(shape);
+    return schema.text.toString();
+  }
+
   private static String kind(ReplyKind kind) {
     return switch (kind) {
       case NONE -> "one-way";

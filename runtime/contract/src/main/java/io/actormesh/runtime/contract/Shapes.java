@@ -51,6 +51,11 @@ public final class Shapes {
     return findings.isEmpty() ? shape : Optional.empty();
   }
 
+  /** Returns the canonical schema text of a shape, which is equal for equal structures. */
+  public static String schema(Shape shape) {
+    return SchemaText.of(shape);
+  }
+
   private static void collect(Shape shape, Set<Shape> found) {
     if (!found.add(shape)) {
       return;

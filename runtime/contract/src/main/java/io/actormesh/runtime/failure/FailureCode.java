@@ -199,6 +199,18 @@ public enum FailureCode {
       "Failed to load or persist the state of the target entity.",
       "See the error message for the cause. Calls succeed again as soon as the state store"
           + " recovers."),
+  VIEW_UNAVAILABLE(
+      "MESH-VIEW-UNAVAILABLE",
+      503,
+      NO,
+      "The view cannot answer queries.",
+      "See the error message for the cause; meshctl consumers shows the backlog of a view."),
+  VIEW_BEHIND(
+      "MESH-VIEW-BEHIND",
+      504,
+      NO,
+      "Timed out while waiting for the view to apply the events of a key.",
+      "Repeat the query, but not the write; meshctl consumers shows whether the key is parked."),
   INJECTED(
       "MESH-INJECTED",
       503,

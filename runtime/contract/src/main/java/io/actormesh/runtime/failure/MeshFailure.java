@@ -77,7 +77,7 @@ public abstract sealed class MeshFailure extends RuntimeException
   /** Creates a failure of the subclass that corresponds to the error code in {@code detail}. */
   public static MeshFailure of(FailureDetail detail) {
     return switch (detail.code()) {
-      case NO_ROUTE, UNKNOWN_SERVICE, UNKNOWN_OPERATION, INCOMPATIBLE, MOVING ->
+      case NO_ROUTE, UNKNOWN_SERVICE, UNKNOWN_OPERATION, INCOMPATIBLE, MOVING, VIEW_UNAVAILABLE ->
           new NoRoute(detail);
       case CALLER_LIMIT,
           RATE_LIMIT,
@@ -94,7 +94,7 @@ public abstract sealed class MeshFailure extends RuntimeException
       case SERVICE_FAILED, SERVICE_STOPPED, UNHANDLED, STATE_UNAVAILABLE ->
           new ServiceFailed(detail);
       case ENDPOINT_LOST, CALLER_LOST -> new EndpointLost(detail);
-      case DEADLINE -> new DeadlineExceeded(detail, Phase.SENT);
+      case DEADLINE, VIEW_BEHIND -> new DeadlineExceeded(detail, Phase.SENT);
       case CANCELLED, STREAM_UNREAD -> new CallCancelled(detail);
       case NOT_SERIALIZABLE, NOT_READABLE, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE ->
           new NotSerializable(detail);

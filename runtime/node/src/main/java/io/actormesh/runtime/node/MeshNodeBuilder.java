@@ -9,6 +9,7 @@ import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
+import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class MeshNodeBuilder {
   private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
   private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
+  private final List<View<?>> views = new ArrayList<>();
   private final ApplicationConfig application = new ApplicationConfig();
   private Map<String, String> environment = System.getenv();
   private Consumer<String> observer = part -> {};
@@ -119,6 +121,17 @@ public final class MeshNodeBuilder {
       KeyedPlacement placement,
       BiFunction<ServiceClients, String, Behavior<C>> behavior) {
     hostings.add(new Hosting<>(contract, Placement.everywhere(), Optional.of(placement), behavior));
+    return this;
+  }
+
+  /**
+   * Declares a view, which {@link ServiceClients#view} can then query. Every node that hosts the
+   * view's source must declare it, because each node applies the events of its own keys. A node that
+   * does not host the source only queries the view, and must use the same database.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder view(View<?> view) {
+    views.add(Objects.requireNonNull(view, "view"));
     return this;
   }
 

@@ -5,6 +5,8 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 
 /**
  * Provides the clients that a service uses to call other services. Calls made through these clients
@@ -37,6 +39,17 @@ public interface ServiceClients {
     throw new UnsupportedOperationException(
         "Reminders are available only through the ServiceClients of the hosted service "
             + contract.name());
+  }
+
+  /**
+   * Returns the client that queries a view.
+   *
+   * @throws IllegalArgumentException if this node does not declare the view with {@link
+   *     MeshNodeBuilder#view}
+   */
+  default <R> ViewClient<R> view(View<R> view) {
+    throw new UnsupportedOperationException(
+        "This ServiceClients instance does not provide access to the " + view);
   }
 
   /** Returns the API to list, inspect, passivate and erase the entities of a keyed service. */

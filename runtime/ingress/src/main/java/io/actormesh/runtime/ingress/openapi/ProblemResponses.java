@@ -29,6 +29,8 @@ final class ProblemResponses {
           FailureCode.UNKNOWN_NODE,
           FailureCode.POLICY_CONFLICT,
           FailureCode.NO_MAJORITY,
+          FailureCode.VIEW_UNAVAILABLE,
+          FailureCode.VIEW_BEHIND,
           FailureCode.NOT_FOUND,
           FailureCode.METHOD_NOT_ALLOWED,
           FailureCode.CANCELLED);

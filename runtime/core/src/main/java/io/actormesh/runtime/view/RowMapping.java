@@ -1,0 +1,155 @@
+package io.actormesh.runtime.view;
+
+import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
+import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.state.view.RowContent;
+import io.actormesh.runtime.state.view.ViewTable;
+import io.actormesh.runtime.state.view.ViewTable.Column;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mapping between a row type and its table.
+ *
+ * <p>A row is stored twice: as typed columns for indexes and SQL clients, and in the encoding of
+ * stored events. Folds and queries read the encoded form, because the columns lose nanoseconds,
+ * time zones and, on H2, the scale of decimals. A fold would otherwise give different results
+ * depending on how its events are batched.
+ */
+record RowMapping<R>(
+    Class<R> type, CompositeShape shape, StoredCodec codec, List<RowField> fields, ViewTable table) {
+
+  private static final int MAX_ROW_BYTES = 256 * 1024;
+  private static final int MAX_INDEX_FIELDS = 8;
+
+  /** PostgreSQL limits an index entry to 2,704 bytes, of which the key may take 1,020. */
+  private static final int MAX_INDEXED_BYTES = 1500;
+
+  static <R> RowMapping<R> of(String name, int version, String service, Class<R> type) {
+    Shape rowShape = StoredType.of(service, List.of(type)).get(0).shape();
+    if (!(rowShape instanceof CompositeShape shape) || type.isEnum()) {
+      throw new IllegalArgumentException(
+          "rowType: " + type.getName() + " (expected: a record, whose components become columns)");
+    }
+    List<RowField> fields = shape.components().stream().map(RowField::of).toList();
+    List<Column> columns = fields.stream().map(RowField::column).toList();
+    Map<String, String> fieldsByColumn = new HashMap<>();
+    for (Column column : columns) {
+      String other = fieldsByColumn.put(column.name(), column.field());
+      if (other != null) {
+        throw new IllegalArgumentException(
+            "The fields %s and %s of %s would both become the column %s. Rename one of them"
+                .formatted(other, column.field(), type.getSimpleName(), column.name()));
+      }
+    }
+    ViewTable table =
+        new ViewTable(name, version, service, Shapes.schema(shape), columns, List.of());
+    return new RowMapping<>(type, shape, new StoredCodec(shape), fields, table);
+  }
+
+  RowMapping<R> withIndex(List<String> names) {
+    if (names.isEmpty()
+        || names.size() > MAX_INDEX_FIELDS
+        || new HashSet<>(names).size() < names.size()) {
+      throw new IllegalArgumentException(
+          "index of %s: %s (expected: 1 to %s different fields)"
+              .formatted(table, names, MAX_INDEX_FIELDS));
+    }
+    List<Column> index = names.stream().map(name -> indexableField(name).column()).toList();
+    List<List<Column>> indexes = new ArrayList<>(table.indexes());
+    if (!indexes.contains(index)) {
+      indexes.add(index);
+    }
+    ViewTable indexed =
+        new ViewTable(
+            table.view(),
+            table.version(),
+            table.service(),
+            table.rowSchema(),
+            table.columns(),
+            indexes);
+    return new RowMapping<>(type, shape, codec, fields, indexed);
+  }
+
+  /**
+   * Returns the field with the given name.
+   *
+   * @throws IllegalArgumentException if there is no such field, or if it cannot be indexed
+   */
+  RowField indexableField(String name) {
+    for (RowField field : fields) {
+      if (field.column().field().equals(name)) {
+        if (!field.column().type().indexable()) {
+          throw new IllegalArgumentException(
+              ("The field %s of %s is a nested value or a byte array, which cannot be indexed,"
+                      + " filtered or sorted. Add a scalar field to %s")
+                  .formatted(name, table, type.getSimpleName()));
+        }
+        return field;
+      }
+    }
+    throw new IllegalArgumentException(
+        "The %s has no field '%s' (expected: one of %s)"
+            .formatted(table, name, table.columns().stream().map(Column::field).toList()));
+  }
+
+  /**
+   * Returns the stored form of a row.
+   *
+   * @throws RuntimeException if a database cannot store or index the row; the message names the
+   *     field
+   */
+  RowContent encode(R row) {
+    List<@Nullable Object> values = new ArrayList<>(fields.size());
+    for (int i = 0; i < fields.size(); i++) {
+      values.add(fields.get(i).toColumn(shape.value(row, i)));
+    }
+    table.indexes().forEach(index -> requireIndexable(index, values));
+    byte[] bytes = codec.encode(row);
+    if (bytes.length > MAX_ROW_BYTES) {
+      throw new IllegalArgumentException(
+          "The row has %s bytes (expected: at most %s). Change the fold to keep less data"
+              .formatted(bytes.length, MAX_ROW_BYTES));
+    }
+    // A row that cannot be decoded would fail every query that selects it.
+    var unused = codec.decode(bytes);
+    return new RowContent(ByteString.fromArrayUnsafe(bytes), values);
+  }
+
+  R decode(ByteString bytes) {
+    return type.cast(codec.decode(bytes.toArrayUnsafe()));
+  }
+
+  private void requireIndexable(List<Column> index, List<@Nullable Object> values) {
+    int total = 0;
+    int largest = 0;
+    String largestField = "";
+    for (Column column : index) {
+      Object value = values.get(table.columns().indexOf(column));
+      int bytes = value == null ? 0 : ColumnValues.indexBytes(value);
+      total += bytes;
+      if (bytes > largest) {
+        largest = bytes;
+        largestField = column.field();
+      }
+    }
+    if (total > MAX_INDEXED_BYTES) {
+      throw new IllegalArgumentException(
+          ("The field %s has %s bytes, which is too long for the index %s (expected: at most %s"
+                  + " bytes for all fields of an index). Change the fold to shorten the value")
+              .formatted(
+                  largestField,
+                  largest,
+                  index.stream().map(Column::field).toList(),
+                  MAX_INDEXED_BYTES));
+    }
+  }
+}

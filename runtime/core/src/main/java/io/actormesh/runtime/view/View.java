@@ -1,0 +1,190 @@
+package io.actormesh.runtime.view;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.state.view.ViewTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definition of a view, which folds the events of each key of an event-sourced service into one
+ * row of an SQL table. Each event is applied exactly once, in the order of its key. Pass the
+ * definition to {@code MeshNodeBuilder.view}, and query it with {@code ServiceClients.view}.
+ * Immutable.
+ *
+ * <pre>{@code
+ * static final View<OrderRow> ORDERS =
+ *     View.of("orders", 1, Orders.CONTRACT, OrderRow.class)
+ *         .fold(OrderEvent.class, OrderRow::after)
+ *         .index("customer", "placedAt");
+ * }</pre>
+ *
+ * <p>Increase the version whenever the row type, an index or the result of a fold changes. Each
+ * version has its own table, which is built from the first event.
+ *
+ * @param <R> the row type
+ */
+public final class View<R> {
+
+  /** The previous version of a view, and the conversion of its rows. */
+  record Predecessor<P, R>(View<P> view, Function<? super P, ? extends R> convert) {}
+
+  private final RowMapping<R> mapping;
+  private final List<Fold<R, ?>> folds;
+  private final @Nullable Predecessor<?, R> predecessor;
+
+  private View(
+      RowMapping<R> mapping, List<Fold<R, ?>> folds, @Nullable Predecessor<?, R> predecessor) {
+    this.mapping = mapping;
+    this.folds = folds;
+    this.predecessor = predecessor;
+  }
+
+  /**
+   * Returns a view without folds and indexes.
+   *
+   * @param name a name of at most 32 characters that is unique in the database, such as {@code
+   *     open-orders}
+   * @param version the version, from 1 to 9,999
+   * @param source the keyed, event-sourced service whose events are folded
+   * @param rowType a record, whose components become the columns of the table
+   * @throws IllegalArgumentException if the name, the version or the row type is invalid
+   */
+  public static <R> View<R> of(
+      String name, int version, ServiceContract<?> source, Class<R> rowType) {
+    return new View<>(RowMapping.of(name, version, source.name(), rowType), List.of(), null);
+  }
+
+  /**
+   * Returns a copy that applies a function to the events of a type and its subtypes. The first fold
+   * whose type matches an event is used. An event that matches no fold leaves the row unchanged.
+   *
+   * @param fold receives the key's row, or empty if it has none, and returns the new row, or empty
+   *     to delete the row. It may be called more than once for an event, so it must have no side
+   *     effects, and must not block. If it throws, the event is retried, and only the later events
+   *     of the same key wait for it
+   * @throws IllegalArgumentException if an earlier fold already matches all events of the type
+   */
+  public <E> View<R> fold(Class<E> type, BiFunction<Optional<R>, Event<E>, Optional<R>> fold) {
+    for (Fold<R, ?> earlier : folds) {
+      if (earlier.type().isAssignableFrom(type)) {
+        throw new IllegalArgumentException(
+            ("The fold for %s in %s would never run, because the earlier fold for %s matches the"
+                    + " same events. Remove one of them, or declare the subtype first")
+                .formatted(type.getSimpleName(), this, earlier.type().getSimpleName()));
+      }
+    }
+    Fold<R, ?> added = new Fold<>(type, requireNonNull(fold, "fold"));
+    return new View<>(
+        mapping, Stream.<Fold<R, ?>>concat(folds.stream(), Stream.of(added)).toList(), predecessor);
+  }
+
+  /**
+   * Returns a copy with an additional index. An index serves the queries that filter on its first
+   * fields, and that are either unordered or ordered by its next field.
+   *
+   * @param fields the names of 1 to 8 components of the row type
+   * @throws IllegalArgumentException if a field does not exist, is repeated, or is a nested value
+   *     or a byte array
+   */
+  public View<R> index(String... fields) {
+    return new View<>(mapping.withIndex(List.of(fields)), folds, predecessor);
+  }
+
+  /**
+   * Returns a copy that takes over from an earlier version without downtime. A node that declares
+   * the copy keeps both versions current, and answers the copy's queries from the earlier version
+   * until this version is ready.
+   *
+   * @param convert converts a row of the earlier version
+   * @throws IllegalArgumentException if {@code previous} has another name or source, or its version
+   *     is not lower, or this method has already been called
+   */
+  public <P> View<R> replacing(View<P> previous, Function<? super P, ? extends R> convert) {
+    if (!previous.name().equals(name())
+        || !previous.table().service().equals(table().service())
+        || previous.version() >= version()) {
+      throw new IllegalArgumentException(
+          "previous: %s of %s (expected: view %s of %s with a version below %s)"
+              .formatted(previous, previous.table().service(), name(), table().service(), version()));
+    }
+    if (predecessor != null) {
+      throw new IllegalArgumentException(
+          "The %s already replaces version %s. Call replacing only once for each version"
+              .formatted(this, predecessor.view().version()));
+    }
+    return new View<>(
+        mapping, folds, new Predecessor<>(previous, requireNonNull(convert, "convert")));
+  }
+
+  /** Returns the name of the view. */
+  public String name() {
+    return table().view();
+  }
+
+  /** Returns the version of the view. */
+  public int version() {
+    return table().version();
+  }
+
+  /**
+   * Returns the layout of the view's table.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ViewTable table() {
+    return mapping.table();
+  }
+
+  /**
+   * Returns this view, followed by the versions that it replaces.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<View<?>> versions() {
+    List<View<?>> earlier = predecessor == null ? List.of() : predecessor.view().versions();
+    return Stream.<View<?>>concat(Stream.of(this), earlier.stream()).toList();
+  }
+
+  /**
+   * Returns the event types of the folds.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<Class<?>> eventTypes() {
+    return folds.stream().<Class<?>>map(Fold::type).toList();
+  }
+
+  RowMapping<R> mapping() {
+    return mapping;
+  }
+
+  @Nullable Predecessor<?, R> predecessor() {
+    return predecessor;
+  }
+
+  /** Returns the row after an event. */
+  Optional<R> apply(Optional<R> row, Event<Object> event) {
+    for (Fold<R, ?> fold : folds) {
+      if (fold.type().isInstance(event.value())) {
+        return fold.apply(row, event);
+      }
+    }
+    return row;
+  }
+
+  @Override
+  public String toString() {
+    return table().toString();
+  }
+}
