@@ -44,4 +44,14 @@ public interface StateDatabase {
    * deleted rows.
    */
   int erase(String persistenceId);
+
+  /**
+   * Returns the store of event consumers, without accessing the database.
+   *
+   * @throws IllegalArgumentException if the database or the journal does not support consumers
+   */
+  default ConsumerStore consumers() {
+    throw new IllegalArgumentException(
+        "Event consumers require the Actormesh journal on PostgreSQL or H2");
+  }
 }

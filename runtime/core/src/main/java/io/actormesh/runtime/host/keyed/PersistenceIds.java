@@ -1,10 +1,13 @@
 package io.actormesh.runtime.host.keyed;
 
 import io.actormesh.runtime.host.actor.PekkoInternals;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -17,7 +20,61 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class PersistenceIds {
 
+  /** Pairs of sample keys. A factory may accept only numbers or only UUIDs. */
+  private static final List<String> NUMERIC_KEYS = List.of("735502673", "18");
+
+  private static final List<String> UUID_KEYS =
+      List.of("73550267-0000-4000-8000-000000000000", "1b0c3a52-9e77-4d10-a6f3-5c2e8d41f09b");
+
   private PersistenceIds() {}
+
+  /**
+   * Returns the text that precedes the key in the persistence IDs of a service, which is derived
+   * from sample keys.
+   *
+   * @return a stage that fails with an {@link IllegalArgumentException} if the behavior is not
+   *     persistent, or if its persistence ID is not a constant prefix followed by the key
+   */
+  public static <C> CompletionStage<String> prefix(
+      ActorSystem<?> system, String service, Function<String, Behavior<C>> factory) {
+    Function<List<String>, CompletionStage<List<Optional<String>>>> probe =
+        keys ->
+            of(system, () -> factory.apply(keys.get(0)))
+                .thenCombine(of(system, () -> factory.apply(keys.get(1))), List::of);
+    return probe
+        .apply(NUMERIC_KEYS)
+        .handle(
+            (ids, rejected) ->
+                rejected == null
+                    ? CompletableFuture.completedFuture(commonPrefix(service, NUMERIC_KEYS, ids))
+                    : probe.apply(UUID_KEYS).thenApply(all -> commonPrefix(service, UUID_KEYS, all)))
+        .thenCompose(prefix -> prefix);
+  }
+
+  private static String commonPrefix(
+      String service, List<String> keys, List<Optional<String>> ids) {
+    if (ids.get(0).isEmpty() || ids.get(1).isEmpty()) {
+      throw new IllegalArgumentException(
+          "The behavior of " + service + " does not start as an EventSourcedBehavior");
+    }
+    String first = ids.get(0).get();
+    String second = ids.get(1).get();
+    String prefix = first.substring(0, Math.max(0, first.length() - keys.get(0).length()));
+    if (prefix.isEmpty()
+        || !first.equals(prefix + keys.get(0))
+        || !second.equals(prefix + keys.get(1))) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "The persistence IDs of %s for the keys %s are '%s' and '%s' (expected: a constant"
+                  + " prefix followed by the key, as in PersistenceId.of(type, key))",
+              service,
+              keys,
+              first,
+              second));
+    }
+    return prefix;
+  }
 
   /**
    * Returns the persistence ID of a behavior by starting it in a temporary actor, which is stopped

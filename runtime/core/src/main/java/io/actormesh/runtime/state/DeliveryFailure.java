@@ -1,0 +1,12 @@
+package io.actormesh.runtime.state;
+
+import java.time.Instant;
+
+/**
+ * The failure of a consumer to handle an event.
+ *
+ * @param attempts the number of failed attempts
+ * @param error the description of the last failure
+ */
+public record DeliveryFailure(
+    long sequenceNumber, int attempts, String error, Instant nextAttempt) {}

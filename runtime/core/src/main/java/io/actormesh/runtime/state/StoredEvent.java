@@ -1,0 +1,26 @@
+package io.actormesh.runtime.state;
+
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/**
+ * A committed event of an entity.
+ *
+ * @param writer the UUID of the actor incarnation that wrote the event. Together with the sequence
+ *     number, it identifies the event permanently, even if the key is erased and reused
+ * @param size the size of the serialized event in bytes
+ * @param payload a function that deserializes the event on each call, and throws if it cannot. The
+ *     result is the journal's form of the event, to which no event adapter has been applied
+ */
+public record StoredEvent(
+    String key,
+    long sequenceNumber,
+    String writer,
+    Instant time,
+    int size,
+    Supplier<Object> payload) {
+
+  public EventPosition position() {
+    return new EventPosition(sequenceNumber, writer);
+  }
+}
