@@ -47,14 +47,21 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
    *
    * @param expectedHighest the highest sequence number that the journal must contain for the actor
    *     before the write that includes this event
+   * @param extraRows the rows of other tables that commit with this event
    */
-  record Insert(JournalRow row, long expectedHighest) {}
+  record Insert(JournalRow row, long expectedHighest, List<ExtraRow> extraRows) {
+
+    Insert(JournalRow row, long expectedHighest) {
+      this(row, expectedHighest, List.of());
+    }
+  }
 
   final Serialization serialization = SerializationExtension.get(context().system());
   final PooledStatements statements = new PooledStatements(db());
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
   private final InstantSource clock = InstantSource.system();
+  private final List<WriteExtension> extensions = WriteExtension.all(context().system());
   private final BatchQueue<Insert> writes;
 
   /**
@@ -115,9 +122,23 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
           id, rows.isEmpty() ? expected : rows.get(rows.size() - 1).row().sequenceNumber());
     }
     Seq<Try<BoxedUnit>> accepted = CollectionConverters.asScala(results).toSeq();
-    return rows.isEmpty()
-        ? Future.successful(accepted)
-        : breaker.run(() -> write(id, rows, accepted));
+    if (rows.isEmpty()) {
+      return Future.successful(accepted);
+    }
+    addExtraRows(rows);
+    return breaker.run(() -> write(id, rows, accepted));
+  }
+
+  /** Attaches the rows of all extensions to the first event of a write. */
+  private void addExtraRows(List<Insert> rows) {
+    List<JournalRow> events = rows.stream().map(Insert::row).toList();
+    List<ExtraRow> extraRows = new ArrayList<>();
+    for (WriteExtension extension : extensions) {
+      extraRows.addAll(extension.extraRows(context().sender().path(), events));
+    }
+    if (!extraRows.isEmpty()) {
+      rows.set(0, new Insert(rows.get(0).row(), rows.get(0).expectedHighest(), extraRows));
+    }
   }
 
   private BoxedUnit serialize(AtomicWrite write, long expectedHighest, List<Insert> rows) {

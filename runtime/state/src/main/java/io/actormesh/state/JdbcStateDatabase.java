@@ -27,6 +27,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final Database database;
   private final Tables tables;
   private final EntityTables entities;
+  private final List<WriteExtension> extensions;
   private final HikariDataSource pool;
   private volatile boolean verified;
 
@@ -39,6 +40,7 @@ final class JdbcStateDatabase implements StateDatabase {
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
     this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
+    this.extensions = WriteExtension.all(system.classicSystem());
     this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
   }
 
@@ -104,8 +106,15 @@ final class JdbcStateDatabase implements StateDatabase {
   public int erase(String persistenceId) {
     return run(
         connection ->
-            Connections.inTransaction(
-                connection, transaction -> entities.erase(transaction, persistenceId)));
+            Connections.inTransaction(connection, transaction -> erase(transaction, persistenceId)));
+  }
+
+  private int erase(Connection transaction, String persistenceId) throws SQLException {
+    int deleted = entities.erase(transaction, persistenceId);
+    for (WriteExtension extension : extensions) {
+      deleted += extension.erase(transaction, persistenceId);
+    }
+    return deleted;
   }
 
   private <T> T run(PooledStatements.Work<T> work) {

@@ -1,7 +1,9 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import java.util.Collection;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * The SQL statements of the PostgreSQL journal. The insert statements take one array parameter per
@@ -75,6 +77,24 @@ record JournalSql(String insert, String insertTagged, String select, String sele
             WHERE {persistenceId} = k.id AND {sequenceNumber} >= k.start AND NOT {deleted}
             ORDER BY {sequenceNumber} LIMIT (SELECT ?::bigint)) e ON true
       """;
+
+  /**
+   * Returns a statement that runs other INSERT statements together with an insert of events. Their
+   * parameters precede those of the events.
+   */
+  static String withExtraRows(String insert, Collection<ExtraRow.Statement> extras) {
+    if (extras.isEmpty()) {
+      return insert;
+    }
+    StringJoiner clauses = new StringJoiner(", ", "WITH ", "");
+    int number = 0;
+    for (ExtraRow.Statement extra : extras) {
+      clauses.add("extra" + number++ + " AS (" + SqlTemplate.expandArrays(extra.postgresql()) + ")");
+    }
+    return insert.startsWith("WITH ")
+        ? clauses + ", " + insert.substring("WITH ".length())
+        : clauses + " " + insert;
+  }
 
   /**
    * Returns the statements for the table and column names in the plugin's {@code tables} section.

@@ -12,7 +12,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +45,19 @@ final class JournalTable {
     List<JournalRow> rows = events.stream().map(Insert::row).toList();
     List<Tag> tags = new ArrayList<>();
     rows.forEach(row -> row.tags().forEach(name -> tags.add(new Tag(row, name))));
+    Map<ExtraRow.Statement, List<ExtraRow>> extras = new LinkedHashMap<>();
+    for (Insert event : events) {
+      for (ExtraRow extra : event.extraRows()) {
+        extras.computeIfAbsent(extra.statement(), first -> new ArrayList<>()).add(extra);
+      }
+    }
+    String statement = tags.isEmpty() ? sql.insert() : sql.insertTagged();
     try (PreparedStatement insert =
-        connection.prepareStatement(tags.isEmpty() ? sql.insert() : sql.insertTagged())) {
+        connection.prepareStatement(JournalSql.withExtraRows(statement, extras.keySet()))) {
       Columns columns = new Columns(insert);
+      for (List<ExtraRow> extraRows : extras.values()) {
+        columns.addExtraRows(extraRows);
+      }
       columns.add("varchar", rows, JournalRow::persistenceId, new String[rows.size()]);
       columns.add("int8", rows, JournalRow::sequenceNumber, new Long[rows.size()]);
       columns.add("varchar", rows, JournalRow::writer, new String[rows.size()]);
@@ -153,6 +165,23 @@ final class JournalTable {
         array[i] = column.apply(rows.get(i));
       }
       statement.setArray(++parameter, statement.getConnection().createArrayOf(type, array));
+    }
+
+    void addExtraRows(List<ExtraRow> rows) throws SQLException {
+      int size = rows.size();
+      for (int i = 0; i < rows.get(0).values().size(); i++) {
+        int column = i;
+        Object sample = rows.get(0).values().get(column);
+        if (sample instanceof byte[]) {
+          add("bytea", rows, row -> (byte[]) row.values().get(column), new byte[size][]);
+        } else if (sample instanceof Long) {
+          add("int8", rows, row -> (Long) row.values().get(column), new Long[size]);
+        } else if (sample instanceof Integer) {
+          add("int4", rows, row -> (Integer) row.values().get(column), new Integer[size]);
+        } else {
+          add("varchar", rows, row -> (String) row.values().get(column), new String[size]);
+        }
+      }
     }
 
     void addValues(List<JournalRow> rows, Function<JournalRow, @Nullable Value> value)

@@ -32,8 +32,13 @@ record SqlTemplate(Config tables, List<String> used, UnaryOperator<String> quote
   }
 
   String expand(String template) {
-    return NAME.matcher(ARRAY.matcher(template).replaceAll(ARRAY_PARAMETER))
+    return NAME.matcher(expandArrays(template))
         .replaceAll(key -> Matcher.quoteReplacement(name(key.group(1))));
+  }
+
+  /** Expands the array parameters of a template that contains no table or column names. */
+  static String expandArrays(String template) {
+    return ARRAY.matcher(template).replaceAll(ARRAY_PARAMETER);
   }
 
   private String name(String key) {

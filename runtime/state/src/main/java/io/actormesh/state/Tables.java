@@ -4,6 +4,7 @@ import io.actormesh.runtime.state.StateSettings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Locale;
 import org.slf4j.Logger;
@@ -81,7 +82,7 @@ final class Tables {
    * Returns whether a table exists. This method runs a query instead of reading metadata, so that
    * the name is resolved through the same search path as in all other queries.
    */
-  private static boolean exists(Connection connection, String table) throws SQLException {
+  static boolean exists(Connection connection, String table) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
       return true;
@@ -93,7 +94,24 @@ final class Tables {
     }
   }
 
-  private void create(Connection connection, String table, String script) throws SQLException {
+  /**
+   * Returns whether a table exists, without aborting the connection's transaction if it does not.
+   */
+  static boolean existsInTransaction(Connection transaction, String table) throws SQLException {
+    Savepoint savepoint = transaction.setSavepoint();
+    boolean exists = exists(transaction, table);
+    if (!exists) {
+      transaction.rollback(savepoint);
+    }
+    return exists;
+  }
+
+  /**
+   * Runs a script that creates {@code table}, unless the table exists.
+   *
+   * @throws IllegalStateException if the table is missing and cannot be created
+   */
+  void create(Connection connection, String table, String script) throws SQLException {
     if (exists(connection, table)) {
       return;
     }

@@ -1,0 +1,24 @@
+package io.actormesh.state;
+
+import java.util.List;
+
+/**
+ * A row of another table that commits atomically with an entity's events. A constraint violation
+ * fails the write like a sequence number conflict.
+ *
+ * @param values one value for each column of the statement: a {@code String}, {@code Long}, {@code
+ *     Integer} or {@code byte[]}
+ */
+record ExtraRow(Statement statement, List<Object> values) {
+
+  /**
+   * The statement that writes extra rows.
+   *
+   * @param postgresql an INSERT with one array parameter per column, written as {@code [type]}, as
+   *     in {@code INSERT INTO t SELECT * FROM unnest([varchar], [bytea])}. It becomes part of the
+   *     statement that inserts the events
+   * @param portable a statement with one parameter per column, which runs once for each row in the
+   *     transaction that inserts the events
+   */
+  record Statement(String postgresql, String portable) {}
+}
