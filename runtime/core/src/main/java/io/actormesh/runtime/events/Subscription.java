@@ -1,0 +1,83 @@
+package io.actormesh.runtime.events;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.topic.RelayProtocol;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The durable subscription of a service to a {@link Topic}. Pass it to {@code
+ * MeshNodeBuilder.subscribe} on the nodes that host the service. Immutable.
+ *
+ * <p>The subscription is stored in the topic's database, so it collects messages while the service
+ * is down. The starting point applies only to the first registration; afterward, the subscription
+ * resumes where it stopped.
+ *
+ * @param <T> the message type of the topic
+ * @param <C> the protocol of the subscribing service
+ */
+public final class Subscription<T, C> {
+
+  private final Topic<T> topic;
+  private final ServiceContract<C> subscriber;
+  private final boolean fromBeginning;
+  private final String name;
+
+  private Subscription(Topic<T> topic, ServiceContract<C> subscriber, boolean fromBeginning) {
+    this.topic = topic;
+    this.subscriber = subscriber;
+    this.fromBeginning = fromBeginning;
+    this.name = RelayProtocol.subscriptionName(subscriber.name(), topic.name());
+  }
+
+  /**
+   * Returns a subscription to the messages that are published after its first registration.
+   *
+   * @throws IllegalArgumentException if the subscription's {@link #name} exceeds 63 characters
+   */
+  public static <T, C> Subscription<T, C> fromNow(Topic<T> topic, ServiceContract<C> subscriber) {
+    return new Subscription<>(topic, subscriber, false);
+  }
+
+  /**
+   * Returns a subscription that starts at the oldest retained message.
+   *
+   * @throws IllegalArgumentException if the subscription's {@link #name} exceeds 63 characters
+   */
+  public static <T, C> Subscription<T, C> fromBeginning(
+      Topic<T> topic, ServiceContract<C> subscriber) {
+    return new Subscription<>(topic, subscriber, true);
+  }
+
+  /**
+   * Returns {@code <service>-from-<topic>}, the name under which the subscription appears among the
+   * consumers and services of the mesh.
+   */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the topic. */
+  public Topic<T> topic() {
+    return topic;
+  }
+
+  /** Returns the contract of the subscribing service. */
+  public ServiceContract<C> subscriber() {
+    return subscriber;
+  }
+
+  /**
+   * Returns whether the first registration includes the retained messages.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean startsAtBeginning() {
+    return fromBeginning;
+  }
+
+  @Override
+  public String toString() {
+    return "subscription " + name;
+  }
+}

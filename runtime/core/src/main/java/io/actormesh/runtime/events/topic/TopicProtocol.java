@@ -1,0 +1,70 @@
+package io.actormesh.runtime.events.topic;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import java.time.Duration;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.pattern.StatusReply;
+
+/**
+ * The protocol of the keyed service that stores a topic's messages. Each ordering key is an entity,
+ * and each message is an event. The hosts never decode a message, so they preserve the fields that
+ * only newer publishers and subscribers know.
+ *
+ * <p>The names of the records and their components are sent to other releases or are stored, so
+ * they must not change.
+ */
+@SuppressWarnings("ArrayRecordComponent") // The records are never compared.
+public final class TopicProtocol {
+
+  /** The component that contains the entity key. */
+  public static final String KEY_FIELD = "key";
+
+  /** The key of the entity that receives {@link Subscribe}. */
+  public static final String SUBSCRIPTIONS_KEY = "#subscriptions";
+
+  /**
+   * The maximum idle time of an entity. It is short, because a message without an ordering key has
+   * its own entity, and recovery reads only a sequence number.
+   */
+  public static final Duration MAX_IDLE = Duration.ofSeconds(3);
+
+  private static final Duration IDEMPOTENCY_KEY_RETENTION = Duration.ofDays(1);
+
+  /** The registration of a subscription may have to enqueue all retained messages. */
+  private static final Duration SUBSCRIBE_DEADLINE = Duration.ofSeconds(30);
+
+  private TopicProtocol() {}
+
+  /** A request to a topic. */
+  public sealed interface Command {}
+
+  /** Stores a message. An error reply means that the message type conflicts with the host's. */
+  public record Publish(
+      String key, TypeSignature type, byte[] payload, ActorRef<StatusReply<Done>> replyTo)
+      implements Command {}
+
+  /**
+   * Registers the subscription of the calling service, unless it is registered already.
+   *
+   * @param waitedMillis the time since the subscriber's first attempt
+   */
+  public record Subscribe(
+      String key,
+      TypeSignature type,
+      boolean fromBeginning,
+      long waitedMillis,
+      ActorRef<StatusReply<Done>> replyTo)
+      implements Command {}
+
+  /** The stored event, which contains an encoded message. */
+  public record Published(byte[] payload) {}
+
+  /** Creates the contract of the topic with the given name. */
+  public static ServiceContract<Command> contract(String topic) {
+    return ServiceContract.builder(topic, Command.class)
+        .operation(Publish.class, op -> op.internal().deduplicated(IDEMPOTENCY_KEY_RETENTION))
+        .operation(Subscribe.class, op -> op.internal().idempotent().deadline(SUBSCRIBE_DEADLINE))
+        .build();
+  }
+}

@@ -1,0 +1,90 @@
+package io.actormesh.runtime.events.topic;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.events.Publisher;
+import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.events.topic.TopicProtocol.Command;
+import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Publisher} that encodes each message and calls the topic's service. */
+public final class TopicPublisher<T> implements Publisher<T> {
+
+  private final Topic<T> topic;
+  private final ServiceClient<Command> client;
+
+  public TopicPublisher(Topic<T> topic, ServiceClient<Command> client) {
+    this.topic = topic;
+    this.client = client;
+  }
+
+  @Override
+  public CompletableFuture<Done> publish(T message) {
+    return send(null, message);
+  }
+
+  @Override
+  public CompletableFuture<Done> publish(String orderingKey, T message) {
+    Optional<String> problem = HeldPartitions.validateKey("orderingKey", orderingKey);
+    return problem.isPresent()
+        ? fail(FailureCode.BAD_REQUEST, problem.get())
+        : send(orderingKey, message);
+  }
+
+  @Override
+  public Publisher<T> withIdempotencyKey(String key) {
+    return new TopicPublisher<>(topic, client.withIdempotencyKey(key));
+  }
+
+  private CompletableFuture<Done> send(@Nullable String orderingKey, T message) {
+    byte[] payload;
+    try {
+      payload = topic.type().encode(requireNonNull(message, "message"));
+    } catch (CodecException e) {
+      return fail(FailureCode.NOT_SERIALIZABLE, "Failed to encode the message: " + e.getMessage());
+    }
+    if (payload.length > Topic.MAX_MESSAGE_BYTES) {
+      return fail(FailureCode.TOO_LARGE, TopicFailures.tooLarge(payload.length));
+    }
+    // The key of an unordered message is derived from its content, so that a repeated call reaches
+    // the entity that has recorded its idempotency key.
+    String key = orderingKey == null ? "#" + UUID.nameUUIDFromBytes(payload) : orderingKey;
+    CompletableFuture<Done> call =
+        client.askWithStatus(
+            replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
+    CompletableFuture<Done> result = call.newIncompleteFuture();
+    var unusedReply =
+        call.whenComplete(
+            (done, failure) -> {
+              if (failure == null) {
+                result.complete(done);
+              } else {
+                result.completeExceptionally(TopicFailures.ofPublish(failure));
+              }
+            });
+    var unusedCancellation =
+        result.whenComplete(
+            (done, failure) -> {
+              if (result.isCancelled()) {
+                call.cancel(false);
+              }
+            });
+    return result;
+  }
+
+  private CompletableFuture<Done> fail(FailureCode code, String message) {
+    return CompletableFuture.failedFuture(
+        MeshFailure.of(FailureDetail.of(code, topic.name(), "publish", message)));
+  }
+}
