@@ -3,6 +3,9 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.Publisher;
+import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.events.topic.TopicPublisher;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
@@ -28,6 +31,11 @@ public interface ServiceClients {
    *     configured there is looked up by this name and uses the default settings
    */
   ExternalClient external(String service);
+
+  /** Returns a publisher for a topic, regardless of where the topic is hosted. */
+  default <T> Publisher<T> publisher(Topic<T> topic) {
+    return new TopicPublisher<>(topic, client(topic.contract()));
+  }
 
   /**
    * Returns the reminders of the calling service's entities. The service must be a keyed service

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.topic;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.keyed.HeldPartitions;
@@ -23,8 +24,15 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   private final Topic<T> topic;
   private final ServiceClient<Command> client;
+  private final @Nullable String idempotencyKey;
 
   public TopicPublisher(Topic<T> topic, ServiceClient<Command> client) {
+    this(topic, client, null);
+  }
+
+  private TopicPublisher(
+      Topic<T> topic, ServiceClient<Command> client, @Nullable String idempotencyKey) {
+    this.idempotencyKey = idempotencyKey;
     this.topic = topic;
     this.client = client;
   }
@@ -44,7 +52,7 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   @Override
   public Publisher<T> withIdempotencyKey(String key) {
-    return new TopicPublisher<>(topic, client.withIdempotencyKey(key));
+    return new TopicPublisher<>(topic, client.withIdempotencyKey(key), key);
   }
 
   private CompletableFuture<Done> send(@Nullable String orderingKey, T message) {
@@ -57,9 +65,7 @@ public final class TopicPublisher<T> implements Publisher<T> {
     if (payload.length > Topic.MAX_MESSAGE_BYTES) {
       return fail(FailureCode.TOO_LARGE, TopicFailures.tooLarge(payload.length));
     }
-    // The key of an unordered message is derived from its content, so that a repeated call reaches
-    // the entity that has recorded its idempotency key.
-    String key = orderingKey == null ? "#" + UUID.nameUUIDFromBytes(payload) : orderingKey;
+    String key = orderingKey == null ? unorderedKey(payload) : orderingKey;
     CompletableFuture<Done> call =
         client.askWithStatus(
             replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
@@ -81,6 +87,15 @@ public final class TopicPublisher<T> implements Publisher<T> {
               }
             });
     return result;
+  }
+
+  /**
+   * Returns the entity key of a message without an ordering key. It is not random, because a
+   * repeated call must reach the entity that has recorded its idempotency key.
+   */
+  private String unorderedKey(byte[] payload) {
+    return "#"
+        + UUID.nameUUIDFromBytes(idempotencyKey == null ? payload : idempotencyKey.getBytes(UTF_8));
   }
 
   private CompletableFuture<Done> fail(FailureCode code, String message) {
