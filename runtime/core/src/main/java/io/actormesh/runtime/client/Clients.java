@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.RetryBudget;
@@ -89,6 +90,12 @@ public final class Clients implements AutoCloseable {
    */
   public <C> ServiceClient<C> client(ServiceContract<C> contract, String owner) {
     return routedClient(contract).withOwner(owner);
+  }
+
+  /** Returns a new client whose calls have the given parent, on whichever thread they are made. */
+  public <C> ServiceClient<C> client(ServiceContract<C> contract, CallContext parent) {
+    RoutedClient<C> client = routedClient(contract);
+    return client.with(client.defaults().withOwner(parent.service()).onBehalfOf(parent));
   }
 
   /** Creates the sender for an external service. Must be called at most once per service. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import java.util.concurrent.Executor;
 import io.actormesh.runtime.call.CallContext;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -13,6 +14,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     none, from a stored event
  * @param context the parent context for calls that the processor makes. It has the source service
  *     as the caller, low priority, the delivery's trace, and the timeout as its deadline
+ * @param executor runs a continuation on the consumer's own pool, with the context as the current one
  * @hidden
  */
 @ApiStatus.Internal
@@ -23,7 +25,8 @@ public record EventBatch(
     long first,
     long last,
     List<Event<Object>> events,
-    CallContext context) {
+    CallContext context,
+    Executor executor) {
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ExternalCalls;
@@ -52,6 +54,7 @@ public final class ExternalClient {
   private final ExternalSettings settings;
   private final ExternalCalls calls;
   private final @Nullable String owner;
+  private final @Nullable CallContext parent;
   private final Executor callbacks;
   private final ActorSystem<?> system;
 
@@ -61,6 +64,17 @@ public final class ExternalClient {
       @Nullable String owner,
       Executor callbacks,
       ActorSystem<?> system) {
+    this(settings, calls, owner, null, callbacks, system);
+  }
+
+  private ExternalClient(
+      ExternalSettings settings,
+      ExternalCalls calls,
+      @Nullable String owner,
+      @Nullable CallContext parent,
+      Executor callbacks,
+      ActorSystem<?> system) {
+    this.parent = parent;
     this.system = system;
     this.settings = settings;
     this.calls = calls;
@@ -107,7 +121,25 @@ public final class ExternalClient {
   @ApiStatus.Internal
   public CompletableFuture<UpstreamResponse> exchange(
       ExternalRequest request, CallOptions options) {
-    return calls.send(request, options, owner);
+    if (parent == null) {
+      return calls.send(request, options, owner);
+    }
+    CallContext previous = AmbientContext.enter(parent);
+    try {
+      return calls.send(request, options, owner);
+    } finally {
+      AmbientContext.leave(previous);
+    }
+  }
+
+  /**
+   * Returns a client whose requests have the given parent, on whichever thread they are sent.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ExternalClient withParent(CallContext context) {
+    return new ExternalClient(settings, calls, owner, context, callbacks, system);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.HandlerProcessor;
+import io.actormesh.runtime.node.events.DeclaredConsumer;
+import io.actormesh.runtime.events.EventConsumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.SuppressForbidden;
@@ -37,6 +40,7 @@ public final class MeshNodeBuilder {
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
   private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
   private final List<View<?>> views = new ArrayList<>();
+  private final List<DeclaredConsumer> consumers = new ArrayList<>();
   private final ApplicationConfig application = new ApplicationConfig();
   private Map<String, String> environment = System.getenv();
   private Consumer<String> observer = part -> {};
@@ -132,6 +136,24 @@ public final class MeshNodeBuilder {
   @CanIgnoreReturnValue
   public MeshNodeBuilder view(View<?> view) {
     views.add(Objects.requireNonNull(view, "view"));
+    return this;
+  }
+
+  /**
+   * Adds a consumer of the events of a keyed, event-sourced service that this builder hosts. The
+   * handler runs on the node that holds the event's key, so declare the consumer on every node that
+   * hosts the service. If {@code MESH_SERVICES} excludes the service, it also excludes the consumer.
+   *
+   * <pre>{@code
+   * .consume(
+   *     EventConsumer.fromNow("order-mail", Orders.CONTRACT, OrderPlaced.class),
+   *     (event, clients) ->
+   *         clients.client(Mail.CONTRACT).tell(new Mail.Confirm(event.key())))
+   * }</pre>
+   */
+  @CanIgnoreReturnValue
+  public <E> MeshNodeBuilder consume(EventConsumer<E> consumer, EventHandler<E> handler) {
+    consumers.add(HandlerProcessor.declare(consumer, Objects.requireNonNull(handler, "handler")));
     return this;
   }
 
@@ -341,6 +363,7 @@ public final class MeshNodeBuilder {
               environment,
               hostings,
               readTypes,
+              consumers,
               exposed,
               httpRoutes,
               checks,

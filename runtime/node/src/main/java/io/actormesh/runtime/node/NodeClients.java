@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import org.jspecify.annotations.Nullable;
+import io.actormesh.runtime.client.IdempotencyScope;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -30,11 +33,22 @@ public record NodeClients(
    * that service, rather than the node, as the caller.
    */
   public ServiceClients forService(String service) {
-    return new ServiceScopedClients(this, service, new ConcurrentHashMap<>());
+    return new ServiceScopedClients(this, service, new ConcurrentHashMap<>(), null);
   }
 
+  /**
+   * Returns the clients for one delivery of an event. Their calls have the given parent, and take
+   * their idempotency keys from the scope.
+   */
+  public ServiceClients forDelivery(CallContext parent, IdempotencyScope scope) {
+    return new ServiceScopedClients(
+        this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, scope));
+  }
+
+  private record Delivery(CallContext parent, IdempotencyScope scope) {}
+
   private record ServiceScopedClients(
-      NodeClients node, String service, ConcurrentMap<ServiceContract<?>, ServiceClient<?>> cache)
+      NodeClients node, String service, ConcurrentMap<ServiceContract<?>, ServiceClient<?>> cache, @Nullable Delivery delivery)
       implements ServiceClients {
 
     @Override
@@ -42,12 +56,19 @@ public record NodeClients(
     @SuppressWarnings("unchecked")
     public <C> ServiceClient<C> client(ServiceContract<C> contract) {
       return (ServiceClient<C>)
-          cache.computeIfAbsent(contract, ignored -> node.clients().client(contract, service));
+          cache.computeIfAbsent(contract, ignored -> newClient(contract));
+    }
+
+    private <C> ServiceClient<C> newClient(ServiceContract<C> contract) {
+      return delivery == null
+          ? node.clients().client(contract, service)
+          : delivery.scope().bind(node.clients().client(contract, delivery.parent()));
     }
 
     @Override
     public ExternalClient external(String name) {
-      return node.externals().client(name, service);
+      ExternalClient client = node.externals().client(name, service);
+      return delivery == null ? client : client.withParent(delivery.parent());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.ConsumerFindings;
+import io.actormesh.runtime.node.events.DeclaredConsumer;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
@@ -48,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param httpRoutes the factories of the application's Pekko HTTP routes
  * @param checks the health checks, by service name and check name
  * @param state the persistence configuration of the node's entities
+ * @param consumers the declared consumers of the services that this node hosts
  * @hidden
  */
 @ApiStatus.Internal
@@ -61,6 +64,7 @@ public record NodePlan(
     List<HttpRoutes> httpRoutes,
     Map<String, Map<String, HealthCheck>> checks,
     StoredState state,
+    List<DeclaredConsumer> consumers,
     RemoteClusterPlan remoteClusters,
     List<Finding> warnings,
     @Nullable OpenTelemetry openTelemetry) {
@@ -70,6 +74,7 @@ public record NodePlan(
       Map<String, String> environment,
       List<Hosting<?>> declared,
       Map<String, List<Class<?>>> readTypes,
+      List<DeclaredConsumer> declaredConsumers,
       List<ExposedService<?>> exposed,
       List<HttpRoutes> httpRoutes,
       Map<String, Map<String, HealthCheck>> checks,
@@ -146,6 +151,8 @@ public record NodePlan(
     RemoteClusterPlan remoteClusters =
         RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
     StoredState state = StoredState.of(hostings, readTypes, settings, application, findings);
+    List<DeclaredConsumer> consumers =
+ ConsumerFindings.check(declaredConsumers, declared, hostings, state, findings);
     findings.throwIfAny();
     return new NodePlan(
         application,
@@ -157,6 +164,7 @@ public record NodePlan(
         List.copyOf(httpRoutes),
         checks,
         state,
+        consumers,
         remoteClusters,
         findings.warnings(),
         openTelemetry);

@@ -312,7 +312,7 @@ class HttpRoutesTest {
             application,
             ENVIRONMENT,
             List.of(),
-            Map.of(),
+            Map.of(), List.of(),
             List.of(),
             List.of(HttpRoutesTest::routes),
             Map.of(),

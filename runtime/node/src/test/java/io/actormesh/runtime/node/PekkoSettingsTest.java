@@ -264,7 +264,7 @@ class PekkoSettingsTest {
             application,
             environment,
             List.of(keyed),
-            Map.of(),
+            Map.of(), List.of(),
             List.of(),
             List.of(),
             Map.of(),
