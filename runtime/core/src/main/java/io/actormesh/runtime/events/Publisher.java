@@ -26,7 +26,7 @@ public interface Publisher<T> {
    * at a time, in the order in which they were stored. To store two messages in a given order, wait
    * for the first to complete before publishing the second.
    *
-   * @param orderingKey 1 to 200 characters, such as a customer ID
+   * @param orderingKey 1 to 128 characters, such as a customer ID
    */
   CompletableFuture<Done> publish(String orderingKey, T message);
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.TopicDeclarations;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -27,6 +28,7 @@ final class ApplicationConfig {
    */
   private static final String MARKER_KEY = "actormesh.cluster.protocol-version";
 
+  private final TopicDeclarations topics = new TopicDeclarations();
   private Config settings = ConfigFactory.empty();
   private @Nullable Config complete;
   private ApplicationSystem system = ApplicationSystem.DEFAULT;
@@ -34,6 +36,11 @@ final class ApplicationConfig {
   /** Returns the application's system name, guardian and setups. */
   ApplicationSystem system() {
     return system;
+  }
+
+  /** Returns the application's topics and subscriptions, which contribute default policies. */
+  TopicDeclarations topics() {
+    return topics;
   }
 
   void setSystem(ApplicationSystem system) {

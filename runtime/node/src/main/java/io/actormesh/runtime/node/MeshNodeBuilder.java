@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.events.MessageHandler;
+import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.node.events.HandlerProcessor;
 import io.actormesh.runtime.node.events.DeclaredConsumer;
 import io.actormesh.runtime.events.EventConsumer;
@@ -154,6 +157,39 @@ public final class MeshNodeBuilder {
   @CanIgnoreReturnValue
   public <E> MeshNodeBuilder consume(EventConsumer<E> consumer, EventHandler<E> handler) {
     consumers.add(HandlerProcessor.declare(consumer, Objects.requireNonNull(handler, "handler")));
+    return this;
+  }
+
+  /**
+   * Hosts a topic on this node, unless {@code MESH_SERVICES} excludes its name. The topic's messages
+   * are stored in the database that is configured under {@code actormesh.state}, which all its hosts
+   * must share. Publishers and subscribers need neither this method nor a database.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder host(Topic<?> topic) {
+    application.topics().host(Objects.requireNonNull(topic, "topic"));
+    return this;
+  }
+
+  /**
+   * Subscribes a service that this builder hosts to a topic, which any node of the mesh may host.
+   * Each message is passed to the handler at least once, on one of the nodes that declare the
+   * subscription. If {@code MESH_SERVICES} excludes the service, it also excludes the subscription.
+   *
+   * <pre>{@code
+   * .subscribe(
+   *     Subscription.fromNow(PLACED, Mail.CONTRACT),
+   *     (message, mail) -> mail.<Done>ask(replyTo -> new Confirm(message.value(), replyTo)))
+   * }</pre>
+   */
+  @CanIgnoreReturnValue
+  public <T, C> MeshNodeBuilder subscribe(
+      Subscription<T, C> subscription, MessageHandler<T, C> handler) {
+    application
+        .topics()
+        .subscribe(
+            Objects.requireNonNull(subscription, "subscription"),
+            Objects.requireNonNull(handler, "handler"));
     return this;
   }
 

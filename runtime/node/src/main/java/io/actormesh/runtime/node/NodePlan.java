@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.runtime.node.events.ConsumerFindings;
 import io.actormesh.runtime.node.events.DeclaredConsumer;
 import com.typesafe.config.Config;
@@ -65,6 +66,7 @@ public record NodePlan(
     Map<String, Map<String, HealthCheck>> checks,
     StoredState state,
     List<DeclaredConsumer> consumers,
+    NodeTopics topics,
     RemoteClusterPlan remoteClusters,
     List<Finding> warnings,
     @Nullable OpenTelemetry openTelemetry) {
@@ -72,7 +74,7 @@ public record NodePlan(
   static NodePlan of(
       ApplicationConfig applicationConfig,
       Map<String, String> environment,
-      List<Hosting<?>> declared,
+      List<Hosting<?>> services,
       Map<String, List<Class<?>>> readTypes,
       List<DeclaredConsumer> declaredConsumers,
       List<ExposedService<?>> exposed,
@@ -81,7 +83,11 @@ public record NodePlan(
       @Nullable OpenTelemetry openTelemetry) {
     Findings findings = new Findings();
     ApplicationSystem system = applicationConfig.system();
-    Config withDefaults = OptionalModule.adjustDefaults(applicationConfig.load());
+    NodeTopics topics = applicationConfig.topics().plan(services, findings);
+    List<Hosting<?>> declared = topics.addTo(services);
+    Config withDefaults =
+        OptionalModule.adjustDefaults(applicationConfig.load())
+            .withFallback(applicationConfig.topics().defaults());
     Config rawConfig =
         ClusterProfile.resolved(
             PekkoAliases.apply(withDefaults, environment, system.name(), findings));
@@ -146,7 +152,7 @@ public record NodePlan(
         findings);
     List<Hosting<?>> hostings =
         declared.stream()
-            .filter(hosting -> settings.node().services().includes(hosting.contract().name()))
+            .filter(hosting -> topics.isSelected(hosting.contract().name(), settings.node().services()::includes))
             .toList();
     RemoteClusterPlan remoteClusters =
         RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
@@ -165,6 +171,7 @@ public record NodePlan(
         checks,
         state,
         consumers,
+        topics,
         remoteClusters,
         findings.warnings(),
         openTelemetry);

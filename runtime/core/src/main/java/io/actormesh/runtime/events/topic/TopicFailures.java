@@ -20,6 +20,14 @@ public final class TopicFailures {
         + ", the fixed limit of a topic). Store large content elsewhere and publish its ID.";
   }
 
+  /** Returns the description of a topic without an available host, and the fix. */
+  public static String notHosted(String topic) {
+    return "No available node hosts the topic '"
+        + topic
+        + "'. Pass the topic to MeshNodeBuilder.host on at least one node, and include it in"
+        + " MESH_SERVICES if that is set.";
+  }
+
   /** Returns the failure that a publisher receives. */
   static Throwable ofPublish(Throwable failure) {
     if (failure instanceof MeshFailure mesh && mesh.code() == FailureCode.REJECTED) {
@@ -37,10 +45,7 @@ public final class TopicFailures {
     String hint =
         switch (mesh.code()) {
           case NO_ROUTE, UNKNOWN_SERVICE ->
-              "No available node hosts the topic '"
-                  + mesh.service()
-                  + "'. Pass the topic to MeshNodeBuilder.host on at least one node, and include it"
-                  + " in MESH_SERVICES if that is set. ";
+              notHosted(mesh.service()) + " ";
           case UNKNOWN_OPERATION ->
               "'" + mesh.service() + "' is a service, not a topic. Rename the topic. ";
           default -> "";

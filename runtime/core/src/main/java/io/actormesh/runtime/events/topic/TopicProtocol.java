@@ -17,6 +17,12 @@ import org.apache.pekko.pattern.StatusReply;
 @SuppressWarnings("ArrayRecordComponent") // The records are never compared.
 public final class TopicProtocol {
 
+  /** The prefix of the persistence IDs of all topics. */
+  public static final String ID_PREFIX = "actormesh-topic|";
+
+  /** The maximum length of an ordering key, with which a persistence ID fits in 255 characters. */
+  public static final int MAX_KEY_LENGTH = 128;
+
   /** The component that contains the entity key. */
   public static final String KEY_FIELD = "key";
 
@@ -24,10 +30,10 @@ public final class TopicProtocol {
   public static final String SUBSCRIPTIONS_KEY = "#subscriptions";
 
   /**
-   * The maximum idle time of an entity. It is short, because a message without an ordering key has
+   * The idle time after which an entity is passivated. It is short, because a message without an ordering key has
    * its own entity, and recovery reads only a sequence number.
    */
-  public static final Duration MAX_IDLE = Duration.ofSeconds(3);
+  public static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 
   private static final Duration IDEMPOTENCY_KEY_RETENTION = Duration.ofDays(1);
 
@@ -59,6 +65,19 @@ public final class TopicProtocol {
 
   /** The stored event, which contains an encoded message. */
   public record Published(byte[] payload) {}
+
+  /**
+   * Returns the text that precedes the key in the persistence IDs of a topic. It ends with a letter
+   * and a separator, so that {@link #idLimit} is an upper bound in any collation.
+   */
+  public static String idPrefix(String topic) {
+    return ID_PREFIX + topic + "|k|";
+  }
+
+  /** Returns a string that sorts after all persistence IDs of a topic. */
+  public static String idLimit(String topic) {
+    return ID_PREFIX + topic + "|l";
+  }
 
   /** Creates the contract of the topic with the given name. */
   public static ServiceContract<Command> contract(String topic) {

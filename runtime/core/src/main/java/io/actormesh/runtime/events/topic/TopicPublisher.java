@@ -44,6 +44,11 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   @Override
   public CompletableFuture<Done> publish(String orderingKey, T message) {
+    if (requireNonNull(orderingKey, "orderingKey").length() > TopicProtocol.MAX_KEY_LENGTH) {
+      return fail(
+          FailureCode.BAD_REQUEST,
+          "orderingKey has " + orderingKey.length() + " characters (expected: at most " + TopicProtocol.MAX_KEY_LENGTH + ")");
+    }
     Optional<String> problem = HeldPartitions.validateKey("orderingKey", orderingKey);
     return problem.isPresent()
         ? fail(FailureCode.BAD_REQUEST, problem.get())

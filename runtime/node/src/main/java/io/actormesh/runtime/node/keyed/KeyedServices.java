@@ -2,6 +2,7 @@ package io.actormesh.runtime.node.keyed;
 
 import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
 
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.NodeEntry;
@@ -141,7 +142,7 @@ public final class KeyedServices {
     PartitionOwnership ownership =
         new PartitionOwnership(
             placement.field(),
-            settings(),
+            settings(hosting),
             lease::isHeld,
             !placement.stored().isEmpty() && plan.state().isNodeLocal(plan.settings()));
     Registry registry = membership.registry();
@@ -216,6 +217,15 @@ public final class KeyedServices {
     return plan.state().sharesTypes(hosting.contract().name())
         ? key -> StoringService.wrap(hosting.create(serviceClients, key))
         : key -> hosting.create(serviceClients, key);
+  }
+
+  /** Returns the settings of a service. The entities of a topic are passivated early. */
+  private KeyedSettings settings(Hosting<?> hosting) {
+    KeyedSettings all = settings();
+    return hosting.contract().protocol().equals(TopicProtocol.Command.class)
+        ? new KeyedSettings(
+            all.partitions(), TopicProtocol.IDLE_AFTER, all.maxActors(), all.callsPerKey())
+        : all;
   }
 
   private KeyedSettings settings() {

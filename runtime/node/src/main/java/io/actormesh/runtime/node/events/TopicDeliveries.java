@@ -1,0 +1,72 @@
+package io.actormesh.runtime.node.events;
+
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.topic.RelayCalls;
+import io.actormesh.runtime.events.topic.RelayProtocol;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Runs a consumer for each registered subscription of a topic whose relay is in the registry. While
+ * a subscriber is down, its messages therefore accumulate without failed attempts, delivery resumes
+ * without a backoff, and an operator can remove the subscription. Not thread-safe.
+ */
+final class TopicDeliveries {
+
+  private final String topic;
+  private final TopicEnvironment node;
+  private final Set<String> running = new HashSet<>();
+  private final Map<String, CompletableFuture<?>> stopping = new HashMap<>();
+
+  /** The contracts by subscription. They are reused, because the node caches a client for each. */
+  private final Map<String, ServiceContract<RelayProtocol.Command>> contracts = new HashMap<>();
+
+  TopicDeliveries(String topic, TopicEnvironment node) {
+    this.topic = topic;
+    this.node = node;
+  }
+
+  /** Starts and stops consumers. Blocks, but queries the database only if a relay has none. */
+  void update(RegistrySnapshot registry, ConsumerStore store) {
+    Set<String> relays =
+        registry.services().stream()
+            .filter(service -> RelayProtocol.isSubscriptionName(service, topic))
+            .collect(Collectors.toSet());
+    for (String name : List.copyOf(running)) {
+      if (!relays.contains(name)) {
+        running.remove(name);
+        stopping.put(name, node.consumers().stop(name).toCompletableFuture());
+      }
+    }
+    stopping.values().removeIf(CompletableFuture::isDone);
+    if (running.containsAll(relays)) {
+      return;
+    }
+    for (RegisteredConsumer consumer : store.consumers()) {
+      String name = consumer.name();
+      boolean needed = consumer.source().service().equals(topic) && relays.contains(name);
+      if (needed && !running.contains(name) && !stopping.containsKey(name)) {
+        start(name);
+      }
+    }
+  }
+
+  private void start(String name) {
+    RelayCalls processor =
+        new RelayCalls(node.clients().clients(), contracts.computeIfAbsent(name, RelayProtocol::contract));
+    // The subscription is already registered, so the starting point has no effect.
+    ConsumerSettings settings =
+        ConsumerSettings.builtIn(name, topic, false).withTimeout(RelayProtocol.TIMEOUT);
+    var unused = node.consumers().add(settings, processor);
+    running.add(name);
+  }
+}
