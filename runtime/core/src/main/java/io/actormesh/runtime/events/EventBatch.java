@@ -1,5 +1,7 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.concurrent.Executor;
 import io.actormesh.runtime.call.CallContext;
 import java.util.List;
@@ -15,6 +17,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param context the parent context for calls that the processor makes. It has the source service
  *     as the caller, low priority, the delivery's trace, and the timeout as its deadline
  * @param executor runs a continuation on the consumer's own pool, with the context as the current one
+ * @param acknowledgement the acknowledgement of these events, for a processor that stores it in its
+ *     own transaction through {@code ConsumerStore}
  * @hidden
  */
 @ApiStatus.Internal
@@ -26,7 +30,9 @@ public record EventBatch(
     long last,
     List<Event<Object>> events,
     CallContext context,
-    Executor executor) {
+    Executor executor,
+    RegisteredConsumer registration,
+    Acknowledgement acknowledgement) {
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,

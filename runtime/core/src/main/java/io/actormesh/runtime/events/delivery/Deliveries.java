@@ -1,0 +1,129 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.delivery.KeyState.Step;
+import io.actormesh.runtime.state.StoredEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The deliveries and reads in flight, which it starts up to their limits. Times are in milliseconds.
+ * Not thread-safe.
+ */
+final class Deliveries {
+  private static final int MIN_PAGE = 16;
+
+  private record InFlight(Task.Deliver task, long deadline) {}
+
+  private final ConsumerSettings settings;
+  private final KeyTable keys;
+  private final RetryBackoff backoff;
+  private final int pageEvents;
+  private final long pageBytes;
+
+  /** The deliveries by ID. All have the same timeout, so the first one expires first. */
+  private final Map<Long, InFlight> inFlight = new LinkedHashMap<>();
+
+  private long lastId;
+  private int reads;
+  private long delivered;
+  private long failures;
+
+  Deliveries(ConsumerSettings settings, DeliveryLimits limits, KeyTable keys, RetryBackoff backoff) {
+    this.settings = settings;
+    this.keys = keys;
+    this.backoff = backoff;
+    int share = Math.max(MIN_PAGE, limits.events() / settings.concurrency());
+    this.pageEvents = Math.min(DeliveryLimits.MAX_PAGE, share);
+    this.pageBytes = limits.bytes() / Math.max(MIN_PAGE, settings.concurrency());
+  }
+
+  void startDeliveries(long now, Consumer<Task> tasks) {
+    while (inFlight.size() < settings.concurrency()) {
+      KeyState state = keys.take(Step.DELIVER);
+      if (state == null) {
+        return;
+      }
+      List<StoredEvent> batch = state.nextBatch(settings.maxBatch());
+      int attempt = state.failures(batch.get(0).sequenceNumber()) + 1;
+      Task.Deliver task = new Task.Deliver(++lastId, state.key, batch, attempt);
+      inFlight.put(task.id(), new InFlight(task, now + settings.timeout().toMillis()));
+      tasks.accept(task);
+    }
+  }
+
+  /**
+   * Starts reads. At most twice as many keys as can be delivered concurrently hold events from the
+   * database, so that a backlog delays new commits by only a few deliveries.
+   */
+  void startReads(Consumer<Task> tasks) {
+    while (reads < DeliveryLimits.MAX_READS
+        && keys.canRead()
+        && reads + keys.withReadEvents() < 2 * settings.concurrency()) {
+      KeyState state = keys.take(Step.READ);
+      if (state == null) {
+        return;
+      }
+      reads++;
+      tasks.accept(state.startRead());
+    }
+  }
+
+  /** Ends a delivery. Returns false if it has already ended, by a timeout or its completion. */
+  boolean end(Task.Deliver task) {
+    return inFlight.remove(task.id()) != null;
+  }
+
+  List<Task.Deliver> expired(long now) {
+    List<Task.Deliver> expired = new ArrayList<>();
+    for (InFlight each : inFlight.values()) {
+      if (each.deadline() > now) {
+        break;
+      }
+      expired.add(each.task());
+    }
+    return expired;
+  }
+
+  void onDelivered(KeyState state, Task.Deliver task) {
+    delivered += task.events().size();
+    state.onDelivered(task.events());
+  }
+
+  void onFailed(KeyState state, Task.Deliver task, String error) {
+    if (task.events().size() > 1) {
+      state.onBatchFailed(task.events());
+    } else {
+      fail(state, task.events().get(0).sequenceNumber(), error);
+    }
+  }
+
+  void fail(KeyState state, long sequenceNumber, String error) {
+    failures++;
+    state.onFailed(backoff.after(sequenceNumber, state.failures(sequenceNumber) + 1, error));
+  }
+
+  KeyState endRead(Task.Read read) {
+    reads--;
+    return keys.get(read.key());
+  }
+
+  void onRead(KeyState state, Task.Read read, List<StoredEvent> page) {
+    state.onRead(read, page, pageEvents, pageBytes);
+  }
+
+  int inFlight() {
+    return inFlight.size() + reads;
+  }
+
+  long delivered() {
+    return delivered;
+  }
+
+  long failures() {
+    return failures;
+  }
+}

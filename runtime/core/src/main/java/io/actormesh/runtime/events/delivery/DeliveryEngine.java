@@ -1,0 +1,212 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StoredEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the events of this node's partitions to one consumer, by running the tasks of a {@link
+ * DeliveryScheduler} on the consumer's own threads. The scheduler's lock is never held during I/O or
+ * application code. Thread-safe.
+ */
+public final class DeliveryEngine {
+  /** The interval of acknowledgements, and the resolution of timeouts and retries. */
+  private static final Duration TICK = Duration.ofMillis(50);
+
+  private final ConsumerSettings settings;
+  private final RegisteredConsumer consumer;
+  private final ConsumerStore store;
+  private final LocalSource source;
+  private final DeliveryEnvironment environment;
+  private final DeliveryScheduler scheduler;
+  private final WorkerPool workers;
+  private final ProcessorCalls calls;
+  private final FailureLog deliveryFailures;
+  private final FailureLog databaseFailures;
+  private final Map<Long, CompletableFuture<@Nullable Void>> outcomes = new ConcurrentHashMap<>();
+  private final CompletableFuture<Done> closed = new CompletableFuture<>();
+  private volatile boolean stopping;
+
+  /** Creates an engine for an active registration, without starting it. */
+  public DeliveryEngine(
+      ConsumerSettings settings,
+      RegisteredConsumer consumer,
+      EventProcessor processor,
+      ConsumerStore store,
+      LocalSource source,
+      DeliveryEnvironment environment) {
+    this.settings = settings;
+    this.consumer = consumer;
+    this.store = store;
+    this.source = source;
+    this.environment = environment;
+    this.scheduler =
+        new DeliveryScheduler(
+            settings,
+            consumer.source(),
+            DeliveryLimits.DEFAULT,
+            source.serves(),
+            () -> TimeUnit.NANOSECONDS.toMillis(environment.ticker().nowNanos()),
+            new RetryBackoff(environment.clock(), environment.random()));
+    this.workers = new WorkerPool(settings.name(), environment.classLoader());
+    this.calls = new ProcessorCalls(settings, consumer, processor, source, environment, workers);
+    this.deliveryFailures = new FailureLog(settings.name(), environment.ticker());
+    this.databaseFailures = new FailureLog(settings.name(), environment.ticker());
+  }
+
+  /** Starts the delivery. The listener precedes the first scan, so that no commit falls between. */
+  public void start() {
+    ConsumerStore.Subscription subscription = store.listen(consumer.source(), new Commits());
+    var unused = closed.thenRun(subscription::cancel).thenRun(workers::close);
+    tick();
+  }
+
+  /**
+   * Starts no further deliveries.
+   *
+   * @return a stage that completes when the outcomes of the deliveries in flight are stored, or
+   *     after the timeout
+   */
+  public CompletionStage<Done> stop(Duration timeout) {
+    stopping = true;
+    update(scheduler::stop);
+    return closed.completeOnTimeout(Done.done(), timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Stops immediately. Unacknowledged events stay pending. */
+  public void close() {
+    closed.complete(Done.done());
+  }
+
+  public RegisteredConsumer registration() {
+    return consumer;
+  }
+
+  public ConsumerStats stats() {
+    synchronized (scheduler) {
+      return scheduler.stats();
+    }
+  }
+
+  private final class Commits implements ConsumerStore.Listener {
+    @Override
+    public void onCommitted(List<StoredEvent> events, boolean contiguous) {
+      update(() -> scheduler.onCommitted(events, contiguous));
+    }
+
+    @Override
+    public void onErased(String key) {
+      update(() -> scheduler.onErased(key));
+    }
+  }
+
+  private void tick() {
+    if (closed.isDone()) {
+      return;
+    }
+    environment.timer().accept(TICK, this::tick);
+    BitSet held = source.held().get();
+    List<Task.Deliver> expired = new ArrayList<>();
+    update(() -> expired.addAll(scheduler.onTick(held)));
+    for (Task.Deliver task : expired) {
+      CompletableFuture<?> outcome = outcomes.get(task.id());
+      if (outcome != null) {
+        outcome.completeExceptionally(
+            new TimeoutException(
+                "The handler did not complete within " + settings.timeout().toMillis() + " ms"));
+      }
+    }
+  }
+
+  /** Applies a change to the scheduler, and starts the tasks that it enables. */
+  private void update(Runnable change) {
+    List<Task> tasks;
+    boolean stopped;
+    synchronized (scheduler) {
+      change.run();
+      tasks = closed.isDone() ? List.of() : scheduler.poll();
+      stopped = stopping && scheduler.isIdle();
+    }
+    for (Task task : tasks) {
+      workers.execute(() -> run(task));
+    }
+    if (stopped) {
+      close();
+    }
+  }
+
+  private void run(Task task) {
+    if (task instanceof Task.Deliver deliver) {
+      deliver(deliver);
+    } else if (task instanceof Task.Read read) {
+      update(read(read));
+    } else if (task instanceof Task.Serial serial) {
+      update(query(serial));
+    }
+  }
+
+  private void deliver(Task.Deliver task) {
+    CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
+    outcomes.put(task.id(), outcome);
+    var unused =
+        outcome.whenComplete(
+            (done, failure) -> {
+              outcomes.remove(task.id());
+              String error = failure == null ? null : FailureLog.describe(failure);
+              update(() -> scheduler.onDelivered(task, error));
+              if (failure != null && task.events().size() == 1 && !closed.isDone()) {
+                long number = task.events().get(0).sequenceNumber();
+                deliveryFailures.log("handle event " + number + " of key " + task.key(), failure);
+              }
+            });
+    calls.call(task, outcome);
+  }
+
+  /** Runs a read, and returns the change that reports its outcome. */
+  private Runnable read(Task.Read task) {
+    try {
+      List<StoredEvent> page = store.events(consumer, task.key(), task.after(), task.limit());
+      return () -> scheduler.onRead(task, page);
+    } catch (StoreUnavailableException e) {
+      onDatabaseFailure(e);
+      return () -> scheduler.onReadFailed(task, null);
+    } catch (Throwable e) {
+      deliveryFailures.log("read the events of key " + task.key(), e);
+      String error = FailureLog.describe(e);
+      return () -> scheduler.onReadFailed(task, error);
+    }
+  }
+
+  /** Runs a serial task, and returns the change that reports its outcome. */
+  private Runnable query(Task.Serial task) {
+    try {
+      return SerialQueries.run(task, store, consumer, scheduler.serial());
+    } catch (Throwable e) {
+      // Without an outcome, no further serial task would start.
+      onDatabaseFailure(e);
+      return () -> scheduler.serial().onFailed(task);
+    }
+  }
+
+  private void onDatabaseFailure(Throwable failure) {
+    if (!closed.isDone()) {
+      databaseFailures.log("access the database", failure);
+    }
+  }
+}

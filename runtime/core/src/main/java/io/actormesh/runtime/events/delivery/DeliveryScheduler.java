@@ -1,0 +1,206 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.StoredEvent;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scheduling logic of one consumer on one node, without I/O or threads. The caller reports
+ * commits, ticks and the outcomes of tasks, and calls {@link #poll} after each report. Not
+ * thread-safe.
+ *
+ * <p>The database is the only record of what is pending, and memory is a bounded cache of it. Any
+ * key may therefore be left behind in the database, where a scan finds it again. A key has at most
+ * one delivery in flight, which always begins at its lowest unhandled event.
+ */
+final class DeliveryScheduler {
+  private final ConsumerSettings settings;
+  private final EventSource source;
+  private final LongSupplier millis;
+  private final PartitionScans scans;
+  private final KeyTable keys;
+  private final Backlog backlog;
+  private final Deliveries deliveries;
+  private final SerialTasks serial;
+  private boolean stopping;
+  private long overflows;
+
+  /**
+   * Creates a scheduler that holds no partitions.
+   *
+   * @param serves returns whether this node currently holds a key
+   * @param millis a monotonic clock
+   */
+  DeliveryScheduler(
+      ConsumerSettings settings,
+      EventSource source,
+      DeliveryLimits limits,
+      Predicate<String> serves,
+      LongSupplier millis,
+      RetryBackoff backoff) {
+    this.settings = settings;
+    this.source = source;
+    this.millis = millis;
+    this.scans = new PartitionScans(source.partitions());
+    this.keys =
+        new KeyTable(
+            limits,
+            key -> !stopping && serves.test(key),
+            partition -> scans.scanAt(partition, millis.getAsLong()));
+    this.backlog = new Backlog(source, limits, keys, scans, backoff);
+    this.deliveries = new Deliveries(settings, limits, keys, backoff);
+    this.serial = new SerialTasks(keys, scans, backlog, millis);
+  }
+
+  /** Returns the tasks to start now. */
+  List<Task> poll() {
+    long now = millis.getAsLong();
+    List<Task> tasks = new ArrayList<>(2);
+    // Retries get at most half of the slots, so that parked keys cannot block healthy ones.
+    backlog.startRetries(Math.max(1, settings.concurrency() / 2), now);
+    deliveries.startDeliveries(now, tasks::add);
+    if (!serial.isPaused()) {
+      deliveries.startReads(tasks::add);
+    }
+    Task next = serial.next();
+    if (next != null) {
+      tasks.add(next);
+    }
+    return tasks;
+  }
+
+  /** Returns the receiver of the outcomes of {@link Task.Serial} tasks. */
+  SerialTasks serial() {
+    return serial;
+  }
+
+  /** Handles the events of a commit; see {@code ConsumerStore.Listener}. */
+  void onCommitted(List<StoredEvent> events, boolean contiguous) {
+    StoredEvent first = events.get(0);
+    KeyState state = keys.find(first.key());
+    if (state == null) {
+      int partition = source.partitionOf(first.key());
+      if (keys.isFull()) {
+        overflows += events.size();
+        scans.scanAt(partition, millis.getAsLong());
+        return;
+      }
+      state = keys.add(first.key(), partition);
+      state.expect(first.sequenceNumber(), contiguous && scans.isClean(partition));
+    }
+    if (!state.onCommitted(events)) {
+      overflows += events.size();
+    }
+    keys.advance(state);
+  }
+
+  void onErased(String key) {
+    KeyState state = keys.find(key);
+    if (state != null) {
+      state.onErased();
+      serial.onErased(state);
+      keys.advance(state);
+    }
+  }
+
+  /**
+   * Updates the partitions of this node, and makes acknowledgements and scans due.
+   *
+   * @return the deliveries that have timed out, which the caller must report as failed
+   */
+  List<Task.Deliver> onTick(BitSet held) {
+    long now = millis.getAsLong();
+    if (scans.setHeld(stopping ? new BitSet() : held, now)) {
+      keys.advanceAll();
+    }
+    serial.onTick();
+    return deliveries.expired(now);
+  }
+
+  /**
+   * Handles the outcome of a delivery.
+   *
+   * @param error the description of the failure, or null if the delivery has succeeded
+   * @return false if an outcome has already been reported, in which case this one is ignored
+   */
+  boolean onDelivered(Task.Deliver task, @Nullable String error) {
+    if (!deliveries.end(task)) {
+      return false;
+    }
+    KeyState state = keys.get(task.key());
+    if (state.endTask()) {
+      if (error != null) {
+        deliveries.onFailed(state, task, error);
+      } else {
+        deliveries.onDelivered(state, task);
+        serial.requestAcknowledgement(state);
+        if (state.retrying) {
+          backlog.onRetrySucceeded(millis.getAsLong());
+        }
+      }
+    }
+    keys.setRetrying(state, false);
+    keys.advance(state);
+    return true;
+  }
+
+  void onRead(Task.Read read, List<StoredEvent> page) {
+    KeyState state = deliveries.endRead(read);
+    if (state.endTask()) {
+      deliveries.onRead(state, read, page);
+    }
+    keys.advance(state);
+  }
+
+  /**
+   * Handles a failed read.
+   *
+   * @param error the description of a failure that concerns only this key, or null if the database
+   *     is unavailable
+   */
+  void onReadFailed(Task.Read read, @Nullable String error) {
+    KeyState state = deliveries.endRead(read);
+    if (state.endTask() && error != null) {
+      deliveries.fail(state, state.nextRead(), error);
+    } else {
+      state.reset();
+      serial.pause();
+    }
+    keys.advance(state);
+  }
+
+  /** Starts no further deliveries. The outcomes of those in flight are still stored. */
+  void stop() {
+    stopping = true;
+    var unusedExpired = onTick(new BitSet());
+    keys.advanceAll();
+  }
+
+  /** Returns whether no key is in memory, so that all outcomes are stored. */
+  boolean isIdle() {
+    return keys.size() == 0;
+  }
+
+  int keysInMemory() {
+    return keys.size();
+  }
+
+  ConsumerStats stats() {
+    return new ConsumerStats(
+        settings.name(),
+        settings.service(),
+        deliveries.delivered(),
+        deliveries.failures(),
+        deliveries.inFlight(),
+        keys.bufferedEvents(),
+        keys.bufferedBytes(),
+        overflows);
+  }
+}

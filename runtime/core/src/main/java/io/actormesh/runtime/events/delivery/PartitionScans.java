@@ -1,0 +1,157 @@
+package io.actormesh.runtime.events.delivery;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schedule on which a node's partitions are scanned for pending keys. A partition is scanned
+ * after the node has gained it, when a key did not fit into memory or is due for a retry, and
+ * periodically for commits that were never reported to this node. Times are in milliseconds. Not
+ * thread-safe.
+ *
+ * <p>A partition is <em>clean</em> if every key with a reported pending event is in memory. Only
+ * then can a commit of another key be delivered without a lookup.
+ */
+final class PartitionScans {
+  static final long SWEEP_INTERVAL = 2000;
+
+  /** The delay of the first scan, which lets the former owner store its acknowledgements. */
+  private static final long HANDOFF_DELAY = 250;
+
+  private static final long MIN_PAUSE = 50;
+
+  /** The average number of parked keys that scans may pass over in one millisecond. */
+  private static final int PARKED_KEYS_PER_MILLI = 10;
+
+  private static final class Partition {
+    boolean clean;
+    boolean scanning;
+
+    /** Whether a key was left behind since the start of the scan. */
+    boolean leftBehind;
+
+    long due;
+    long notBefore;
+    int parkedInScan;
+    int parked;
+  }
+
+  private record Cursor(int partition, String afterKey) {}
+
+  private final Partition[] partitions;
+  private final Queue<Cursor> cursors = new ArrayDeque<>();
+  private BitSet held = new BitSet();
+  private long parked;
+
+  PartitionScans(int count) {
+    partitions = new Partition[count];
+    for (int i = 0; i < count; i++) {
+      partitions[i] = new Partition();
+    }
+  }
+
+  /** Sets the partitions of this node, and returns whether any was lost. */
+  boolean setHeld(BitSet current, long now) {
+    if (current.equals(held)) {
+      return false;
+    }
+    BitSet changed = (BitSet) current.clone();
+    changed.xor(held);
+    changed.stream()
+        .forEach(
+            index -> {
+              Partition partition = partitions[index];
+              onLeftBehind(index);
+              setParked(partition, 0);
+              partition.due = now + HANDOFF_DELAY;
+              partition.notBefore = partition.due;
+            });
+    boolean lost = changed.intersects(held);
+    held = current;
+    return lost;
+  }
+
+  boolean isClean(int partition) {
+    return partitions[partition].clean;
+  }
+
+  void onLeftBehind(int partition) {
+    partitions[partition].clean = false;
+    partitions[partition].leftBehind = true;
+  }
+
+  /** Records that a key with pending events is not in memory, and requests a scan. */
+  void scanAt(int partition, long time) {
+    onLeftBehind(partition);
+    partitions[partition].due = Math.min(partitions[partition].due, time);
+  }
+
+  void countParked(int partition) {
+    partitions[partition].parkedInScan++;
+  }
+
+  /** Starts the scans that are due, and returns their first query, or null if none is due. */
+  Task.@Nullable Probe nextProbe(long now) {
+    BitSet due = new BitSet();
+    for (int index = held.nextSetBit(0); index >= 0; index = held.nextSetBit(index + 1)) {
+      Partition partition = partitions[index];
+      if (!partition.scanning && now >= partition.due && now >= partition.notBefore) {
+        partition.scanning = true;
+        partition.leftBehind = false;
+        partition.parkedInScan = 0;
+        // The sweeps of all partitions are aligned, so that they share one query.
+        partition.due = (Math.floorDiv(now, SWEEP_INTERVAL) + 1) * SWEEP_INTERVAL;
+        due.set(index);
+      }
+    }
+    return due.isEmpty() ? null : new Task.Probe(due);
+  }
+
+  void onProbed(Task.Probe probe, BitSet pending, long now) {
+    probe.partitions().stream()
+        .forEach(
+            index -> {
+              if (pending.get(index)) {
+                cursors.add(new Cursor(index, ""));
+              } else {
+                finish(index, now);
+              }
+            });
+  }
+
+  /** Returns the next page to read, or null. The partitions take turns. */
+  Task.@Nullable Scan nextScan(int limit, long now) {
+    for (Cursor cursor = cursors.poll(); cursor != null; cursor = cursors.poll()) {
+      if (held.get(cursor.partition())) {
+        return new Task.Scan(cursor.partition(), cursor.afterKey(), limit);
+      }
+      abort(cursor.partition(), now);
+    }
+    return null;
+  }
+
+  void continueAfter(int partition, String key) {
+    cursors.add(new Cursor(partition, key));
+  }
+
+  void abort(int partition, long now) {
+    scanAt(partition, now);
+    finish(partition, now);
+  }
+
+  void finish(int index, long now) {
+    Partition partition = partitions[index];
+    partition.scanning = false;
+    partition.clean = !partition.leftBehind;
+    setParked(partition, partition.parkedInScan);
+    long pause = MIN_PAUSE + (partition.parked == 0 ? 0 : parked / PARKED_KEYS_PER_MILLI);
+    partition.notBefore = now + pause;
+  }
+
+  private void setParked(Partition partition, int count) {
+    parked += count - partition.parked;
+    partition.parked = count;
+  }
+}

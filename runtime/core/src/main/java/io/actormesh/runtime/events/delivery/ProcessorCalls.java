@@ -1,0 +1,203 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventBatch;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.tracing.MeshSpan;
+import io.actormesh.runtime.tracing.Tracing;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.trace.SpanKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Deserializes events and calls a processor with their call context and span. Thread-safe. */
+final class ProcessorCalls {
+  /** The maximum number of threads that may stay blocked in deliveries that have timed out. */
+  private static final int MAX_ABANDONED_THREADS = 256;
+
+  private static final AttributeKey<Long> SEQUENCE_NUMBER =
+      AttributeKey.longKey("mesh.event.sequence_number");
+  private static final AttributeKey<Long> ATTEMPT = AttributeKey.longKey("mesh.event.attempt");
+
+  private final ConsumerSettings settings;
+  private final RegisteredConsumer registration;
+  private final EventProcessor processor;
+  private final LocalSource source;
+  private final DeliveryEnvironment environment;
+  private final Executor workers;
+
+  /** The number of threads that are running the processor, by key. */
+  private final Map<String, Integer> running = new ConcurrentHashMap<>();
+
+  ProcessorCalls(
+      ConsumerSettings settings,
+      RegisteredConsumer registration,
+      EventProcessor processor,
+      LocalSource source,
+      DeliveryEnvironment environment,
+      Executor workers) {
+    this.settings = settings;
+    this.registration = registration;
+    this.processor = processor;
+    this.source = source;
+    this.environment = environment;
+    this.workers = workers;
+  }
+
+  /**
+   * Runs a delivery on the current thread.
+   *
+   * @param outcome completed with the result; the caller fails it if the delivery times out
+   */
+  void call(Task.Deliver task, CompletableFuture<@Nullable Void> outcome) {
+    MeshSpan span = startSpan(task, outcome);
+    CallContext context =
+        new CallContext(
+            settings.service(),
+            settings.name(),
+            settings.service(),
+            Priority.SHEDDABLE,
+            environment.ticker().nowNanos() + settings.timeout().toNanos(),
+            1,
+            span == null ? TraceContext.root(environment.random()) : span.trace(),
+            null,
+            Baggage.EMPTY);
+    Scope scope = new Scope(task.key(), context, span, outcome);
+    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+    try {
+      requireFreeThread(task.key());
+      scope.run(
+          () ->
+              processor
+                  .process(batch(task, scope))
+                  .whenComplete((value, failure) -> complete(result, failure)));
+    } catch (Throwable failure) {
+      // An Error, such as a failed assertion or a missing class, must also park only this key.
+      result.completeExceptionally(failure);
+    }
+    // The outcome is reported after this thread has left the scope, because it starts the key's
+    // next delivery.
+    var unused = result.whenComplete((value, failure) -> complete(outcome, failure));
+  }
+
+  private static void complete(CompletableFuture<?> future, @Nullable Throwable failure) {
+    if (failure == null) {
+      future.complete(null);
+    } else {
+      future.completeExceptionally(failure);
+    }
+  }
+
+  /** Fails a retry while its predecessor blocks, so that one key cannot use up the threads. */
+  private void requireFreeThread(String key) {
+    if (running.containsKey(key)) {
+      throw new IllegalStateException(
+          "An earlier attempt has timed out and still blocks its thread. Add a timeout to the"
+              + " blocking call in the handler");
+    }
+    if (running.size() >= settings.concurrency() + MAX_ABANDONED_THREADS) {
+      throw new IllegalStateException(
+          MAX_ABANDONED_THREADS
+              + " deliveries have timed out and still block their threads. Add a timeout to the"
+              + " blocking call in the handler");
+    }
+  }
+
+  private EventBatch batch(Task.Deliver task, Scope scope) {
+    List<Event<Object>> events = new ArrayList<>(task.events().size());
+    for (StoredEvent stored : task.events()) {
+      for (Object value : source.decoder().apply(stored)) {
+        events.add(new Event<>(task.key(), stored.sequenceNumber(), stored.time(), value));
+      }
+    }
+    long first = task.events().get(0).sequenceNumber();
+    StoredEvent last = task.events().get(task.events().size() - 1);
+    return new EventBatch(
+        settings.name(),
+        task.key(),
+        registration.source().persistenceId(task.key()),
+        first,
+        last.sequenceNumber(),
+        events,
+        scope.context,
+        scope,
+        registration,
+        new Acknowledgement(task.key(), first, last.position()));
+  }
+
+  private @Nullable MeshSpan startSpan(Task.Deliver task, CompletableFuture<?> outcome) {
+    Tracing tracing = environment.tracing();
+    MeshSpan span =
+        tracing == null ? null : tracing.start("process " + settings.name(), SpanKind.CONSUMER, null);
+    if (span != null) {
+      span.set(SEQUENCE_NUMBER, task.events().get(0).sequenceNumber()).set(ATTEMPT, task.attempt());
+      var unused =
+          outcome.whenComplete(
+              (value, failure) -> {
+                if (failure != null) {
+                  span.fail("delivery-failed", FailureLog.describe(failure));
+                }
+                span.end();
+              });
+    }
+    return span;
+  }
+
+  /** The thread context of one delivery, and the executor of its continuations. */
+  private final class Scope implements Executor {
+    private final String key;
+    private final CallContext context;
+    private final @Nullable MeshSpan span;
+    private final CompletableFuture<?> outcome;
+
+    Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
+      this.key = key;
+      this.context = context;
+      this.span = span;
+      this.outcome = outcome;
+    }
+
+    @Override
+    public void execute(Runnable continuation) {
+      if (outcome.isDone()) {
+        throw new RejectedExecutionException("The delivery has timed out");
+      }
+      workers.execute(() -> run(continuation));
+    }
+
+    void run(Runnable work) {
+      running.merge(key, 1, Integer::sum);
+      CallContext previous = AmbientContext.enter(context);
+      try {
+        if (span == null) {
+          work.run();
+        } else {
+          var unused =
+              span.runInScope(
+                  () -> {
+                    work.run();
+                    return true;
+                  });
+        }
+      } finally {
+        AmbientContext.leave(previous);
+        running.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+      }
+    }
+  }
+}

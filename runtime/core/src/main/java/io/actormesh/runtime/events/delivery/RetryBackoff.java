@@ -1,0 +1,30 @@
+package io.actormesh.runtime.events.delivery;
+
+import io.actormesh.runtime.state.DeliveryFailure;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.random.RandomGenerator;
+
+/**
+ * The backoff of a failed event, which doubles from 100 ms to 1 minute and is shortened by up to 20%
+ * at random. It uses the wall clock, because other nodes read the time from the database.
+ */
+record RetryBackoff(InstantSource clock, RandomGenerator random) {
+  private static final long MIN_MILLIS = 100;
+  private static final long MAX_MILLIS = 60_000;
+  private static final double JITTER = 0.2;
+
+  DeliveryFailure after(long sequenceNumber, int attempts, String error) {
+    long millis = Math.min(MAX_MILLIS, MIN_MILLIS << Math.min(attempts - 1, 20));
+    long jittered = (long) (millis * (1 - JITTER * random.nextDouble()));
+    return new DeliveryFailure(
+        sequenceNumber, attempts, error, clock.instant().plusMillis(jittered));
+  }
+
+  /** Returns the time until the next attempt, or 0 if it is due. */
+  long remainingMillis(DeliveryFailure failure) {
+    long millis = Duration.between(clock.instant(), failure.nextAttempt()).toMillis();
+    // A time far beyond the maximum backoff was written by a node with a wrong clock.
+    return millis > 2 * MAX_MILLIS ? 0 : Math.max(0, millis);
+  }
+}
