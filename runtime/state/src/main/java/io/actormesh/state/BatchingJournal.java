@@ -62,6 +62,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
   private final InstantSource clock = InstantSource.system();
   private final List<WriteExtension> extensions = WriteExtension.all(context().system());
+  private final CommitListeners listeners = CommitListeners.of(context().system());
   private final BatchQueue<Insert> writes;
 
   /**
@@ -142,6 +143,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   }
 
   private BoxedUnit serialize(AtomicWrite write, long expectedHighest, List<Insert> rows) {
+    listeners.requirePrefix(context().sender().path(), write.persistenceId());
     long now = clock.millis();
     rows.addAll(
         StoringService.runAs(
@@ -156,7 +158,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   }
 
   private <T> Future<T> write(String id, List<Insert> rows, T result) {
-    CompletableFuture<?> stored = writes.add(rows).toCompletableFuture();
+    CompletableFuture<?> stored = writes.add(rows).thenRun(() -> listeners.onCommitted(id, rows, serialization)).toCompletableFuture();
     writesInFlight.put(id, stored);
     var unused = stored.whenComplete((done, failure) -> writesInFlight.remove(id, stored));
     return PooledStatements.asScala(stored.thenApply(done -> result));

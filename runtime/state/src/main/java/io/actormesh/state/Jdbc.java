@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import java.sql.Statement;
+import java.util.Optional;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -29,15 +31,26 @@ final class Jdbc {
     }
   }
 
-  /** Runs a statement once for each array of parameters, in one JDBC batch. */
-  static void batch(Connection connection, String sql, List<Object[]> parameters)
+  /** Runs a statement that has no parameters, and ignores its result. */
+  static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Runs a statement once for each array of parameters, and returns the numbers of changed rows. */
+  @CanIgnoreReturnValue
+  static int[] batch(Connection connection, String sql, List<Object[]> parameters)
       throws SQLException {
+    if (parameters.isEmpty()) {
+      return new int[0];
+    }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (Object[] each : parameters) {
         bind(statement, each);
         statement.addBatch();
       }
-      statement.executeBatch();
+      return statement.executeBatch();
     }
   }
 
@@ -54,6 +67,25 @@ final class Jdbc {
         return result;
       }
     }
+  }
+
+  /** Returns the first row of a query, which should itself limit the number of rows. */
+  static <T> Optional<T> first(
+      Connection connection, String sql, RowReader<T> reader, Object... parameters)
+      throws SQLException {
+    return query(connection, sql, reader, parameters).stream().findFirst();
+  }
+
+  /** Returns the first column of a query. */
+  static List<String> strings(Connection connection, String sql, Object... parameters)
+      throws SQLException {
+    return query(connection, sql, row -> row.getString(1), parameters);
+  }
+
+  /** Returns whether a query has a result. */
+  static boolean exists(Connection connection, String sql, Object... parameters)
+      throws SQLException {
+    return !query(connection, sql, row -> true, parameters).isEmpty();
   }
 
   private static void bind(PreparedStatement statement, @Nullable Object[] parameters)

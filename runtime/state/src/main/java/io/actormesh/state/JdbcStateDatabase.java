@@ -1,10 +1,13 @@
 package io.actormesh.state;
 
+import java.util.Optional;
+import io.actormesh.runtime.state.ConsumerStore;
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,6 +31,10 @@ final class JdbcStateDatabase implements StateDatabase {
   private final Tables tables;
   private final EntityTables entities;
   private final List<WriteExtension> extensions;
+  private final ConsumerErasure consumerErasure;
+  private final CommitListeners listeners;
+  private final ConsumerStore consumers;
+  private final boolean meshJournal;
   private final HikariDataSource pool;
   private volatile boolean verified;
 
@@ -42,6 +49,18 @@ final class JdbcStateDatabase implements StateDatabase {
     this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
     this.extensions = WriteExtension.all(system.classicSystem());
     this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
+    SqlTemplate journal = ConsumerSchema.journal(config);
+    this.consumerErasure =
+        new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
+    this.listeners = CommitListeners.of(system.classicSystem());
+    this.consumers = new JdbcConsumerStore(system.classicSystem(), database, pool, settings);
+    this.meshJournal = usesMeshJournal(config);
+  }
+
+  private static boolean usesMeshJournal(Config config) {
+    return config.getString("pekko.persistence.journal.plugin").equals("jdbc-journal")
+        && List.of(PostgresJournal.class.getName(), PortableJournal.class.getName())
+            .contains(config.getString("jdbc-journal.class"));
   }
 
   @Override
@@ -104,9 +123,11 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public int erase(String persistenceId) {
-    return run(
-        connection ->
-            Connections.inTransaction(connection, transaction -> erase(transaction, persistenceId)));
+    Work<Integer> entity = transaction -> erase(transaction, persistenceId);
+    Work<Integer> all = transaction -> consumerErasure.erase(transaction, persistenceId, entity);
+    int deleted = run(connection -> Connections.inTransaction(connection, all));
+    listeners.onErased(persistenceId);
+    return deleted;
   }
 
   private int erase(Connection transaction, String persistenceId) throws SQLException {
@@ -117,7 +138,27 @@ final class JdbcStateDatabase implements StateDatabase {
     return deleted;
   }
 
-  private <T> T run(PooledStatements.Work<T> work) {
+  @Override
+  public Optional<String> erasureObstacle(String persistenceId) {
+    return run(connection -> consumerErasure.obstacle(connection, persistenceId));
+  }
+
+  @Override
+  public ConsumerStore consumers() {
+    if (!ConsumerSchema.supports(database)) {
+      throw new IllegalArgumentException(
+          "Event consumers, views and topics require PostgreSQL or H2, but actormesh.state.url is "
+              + settings);
+    }
+    if (!meshJournal) {
+      throw new IllegalArgumentException(
+          "Event consumers, views and topics require the Actormesh journal. Remove the settings"
+              + " pekko.persistence.journal.plugin and jdbc-journal.class");
+    }
+    return consumers;
+  }
+
+  private <T> T run(Work<T> work) {
     try (Connection connection = pool.getConnection()) {
       return work.execute(connection);
     } catch (SQLException e) {

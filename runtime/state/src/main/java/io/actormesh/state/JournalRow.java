@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import java.time.Instant;
+import io.actormesh.runtime.state.StoredEvent;
 import static java.util.Objects.requireNonNullElse;
 
 import java.sql.ResultSet;
@@ -57,6 +59,13 @@ record JournalRow(
     Object read(Serialization serialization) {
       return serialization.deserialize(bytes, serializer, manifest).get();
     }
+
+    /** Returns this value as an event for consumers, without deserializing it. */
+    StoredEvent toEvent(
+        String key, long number, String writer, long timestamp, Serialization serialization) {
+      Instant time = Instant.ofEpochMilli(timestamp);
+      return new StoredEvent(key, number, writer, time, bytes.length, () -> read(serialization));
+    }
   }
 
   /** Serializes an event into a row. Exceptions from the serializer are propagated. */
@@ -77,6 +86,10 @@ record JournalRow(
         Value.of(payload, serialization),
         metadata.isEmpty() ? null : Value.of(metadata.get(), serialization),
         tags);
+  }
+
+  StoredEvent toEvent(String key, Serialization serialization) {
+    return event.toEvent(key, sequenceNumber, writer, timestamp, serialization);
   }
 
   /** Deserializes the event in this row. Exceptions from the serializer are propagated. */

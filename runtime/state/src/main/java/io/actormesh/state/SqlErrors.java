@@ -31,6 +31,15 @@ final class SqlErrors {
     return sqlState(failure).startsWith("23");
   }
 
+  /**
+   * Returns whether repeating a DDL statement cannot help: a privilege is missing, the server is
+   * too old for the statement, or an H2 server cannot load a trigger class.
+   */
+  static boolean isPermanent(SQLException failure) {
+    return Set.of("42501", "42601", "22023", "0A000", "90040", "90043", "90096")
+        .contains(sqlState(failure));
+  }
+
   static boolean isReadOnly(Throwable failure) {
     return sqlState(failure).equals("25006");
   }

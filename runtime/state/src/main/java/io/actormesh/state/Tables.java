@@ -27,7 +27,7 @@ final class Tables {
    * The advisory lock that serializes table creation between nodes that start at the same time. The
    * lock ID is arbitrary.
    */
-  private static final String POSTGRESQL_LOCK = "SELECT pg_advisory_xact_lock(7355026)";
+  static final String POSTGRESQL_LOCK = "SELECT pg_advisory_xact_lock(7355026)";
 
   private final String url;
   private final StateSettings settings;

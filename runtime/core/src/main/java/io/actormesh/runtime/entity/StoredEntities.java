@@ -1,6 +1,7 @@
 package io.actormesh.runtime.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.reminder.OrderedWrites;
@@ -49,6 +50,11 @@ public record StoredEntities(
 
   /** The estimated encoded size of a page element in bytes, excluding its strings. */
   private static final int ELEMENT_OVERHEAD = 128;
+
+  /** An erasure waits for pending events for 3 seconds: 30 checks that are 100 ms apart. */
+  private static final int MAX_ERASURE_CHECKS = 30;
+
+  private static final long ERASURE_CHECK_MILLIS = 100;
 
   /**
    * Sample keys that are used to derive the persistence ID prefix. Two are needed because a factory
@@ -129,12 +135,31 @@ public record StoredEntities(
    */
   CompletionStage<Integer> erase(String key) {
     return persistenceId(key)
+        .thenCompose(id -> awaitErasable(id, MAX_ERASURE_CHECKS).thenApply(ready -> id))
         .thenCompose(
             id ->
                 reminderWrites.submit(
                     service,
                     key,
                     () -> reminderStore.removeAll(service, key) + database.erase(id)));
+  }
+
+  /** Waits for consumers to acknowledge the entity's last events, and fails if they do not. */
+  private CompletionStage<Boolean> awaitErasable(String id, int checks) {
+    Executor executor =
+        checks == MAX_ERASURE_CHECKS
+            ? blocking
+            : CompletableFuture.delayedExecutor(ERASURE_CHECK_MILLIS, MILLISECONDS, blocking);
+    return CompletableFuture.supplyAsync(() -> database.erasureObstacle(id), executor)
+        .thenCompose(
+            obstacle -> {
+              if (obstacle.isEmpty()) {
+                return CompletableFuture.completedStage(true);
+              }
+              return checks > 1
+                  ? awaitErasable(id, checks - 1)
+                  : CompletableFuture.failedStage(new IllegalStateException(obstacle.get()));
+            });
   }
 
   CompletionStage<List<EntityReminder>> reminders(String key, int limit) {

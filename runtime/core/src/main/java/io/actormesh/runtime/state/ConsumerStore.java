@@ -37,8 +37,8 @@ public interface ConsumerStore {
     /**
      * Runs the work. It must neither commit nor close the connection.
      *
-     * @param acknowledged the keys whose acknowledgement removed pending events. The events of the
-     *     other keys were already acknowledged, skipped or erased, and must not be applied
+     * @param acknowledged the keys whose first event was still pending. The acknowledgements of the
+     *     other keys had no effect, and their events must not be applied
      */
     void run(Connection connection, Set<String> acknowledged) throws SQLException;
   }
@@ -70,7 +70,7 @@ public interface ConsumerStore {
 
   /**
    * Registers a consumer if necessary, and advances an incomplete registration for up to about one
-   * second. Call this method repeatedly until the result is {@linkplain RegisteredConsumer#active
+   * second. Call this method repeatedly, with a pause, until the result is {@linkplain RegisteredConsumer#active
    * active}, and deliver no event before that. Several nodes may register a consumer concurrently,
    * and any of them resumes after a crash. The first call creates the tables if the settings allow.
    *
@@ -127,7 +127,7 @@ public interface ConsumerStore {
    */
   List<StoredEvent> events(RegisteredConsumer consumer, String key, EventPosition after, int limit);
 
-  /** Acknowledges events atomically. The list contains each key at most once. */
+  /** Acknowledges events. The list contains each key at most once. */
   void acknowledge(RegisteredConsumer consumer, List<Acknowledgement> acknowledgements);
 
   /**
@@ -180,6 +180,7 @@ public interface ConsumerStore {
    * consumers, and the events whose deletion had to wait for a consumer. Call it every few seconds.
    *
    * @return whether more work is ready
+   * @throws IllegalArgumentException if a trigger that registered consumers need is missing
    */
   boolean cleanUp();
 

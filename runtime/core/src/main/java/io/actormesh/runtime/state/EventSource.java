@@ -26,6 +26,11 @@ public record EventSource(String service, String idPrefix, int partitions) {
     return HeldPartitions.partitionOf(key, partitions);
   }
 
+  /** Returns the key in a persistence ID that starts with the prefix. */
+  public String keyOf(String persistenceId) {
+    return persistenceId.substring(idPrefix.length());
+  }
+
   public String persistenceId(String key) {
     return idPrefix + key;
   }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -41,9 +42,18 @@ public interface StateDatabase {
 
   /**
    * Deletes an actor's events, snapshots and state in one transaction, and returns the number of
-   * deleted rows.
+   * deleted rows. Its idempotency keys and its rows in views are deleted too. Fails if there is an
+   * {@linkplain #erasureObstacle obstacle}.
    */
   int erase(String persistenceId);
+
+  /**
+   * Returns the reason why an actor cannot be erased now, such as events that a consumer has not
+   * yet received, or empty if it can be erased.
+   */
+  default Optional<String> erasureObstacle(String persistenceId) {
+    return Optional.empty();
+  }
 
   /**
    * Returns the store of event consumers, without accessing the database.

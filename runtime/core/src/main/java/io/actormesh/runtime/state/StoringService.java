@@ -70,9 +70,11 @@ public final class StoringService {
    */
   static String current() {
     ActorPath actor = ACTOR.get();
-    if (actor == null) {
-      return "";
-    }
+    return actor == null ? "" : serviceOf(actor);
+  }
+
+  /** Returns the service of an entity's actor, or an empty string for any other actor. */
+  public static String serviceOf(ActorPath actor) {
     // The path of an entity's actor is /system/<supervisor>/<instance>/<key>.
     String supervisor = actor.parent().parent().name();
     int end = supervisor.lastIndexOf('-');

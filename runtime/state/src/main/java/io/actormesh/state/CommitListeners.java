@@ -1,0 +1,131 @@
+package io.actormesh.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Locale;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.apache.pekko.serialization.Serialization;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.StoringService;
+import io.actormesh.runtime.state.ConsumerStore.Listener;
+import io.actormesh.state.BatchingJournal.Insert;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+
+/**
+ * The listeners for the commits of one actor system. This is a Pekko extension because Pekko, not
+ * the mesh, creates the journal. It is thread-safe.
+ */
+final class CommitListeners implements Extension {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CommitListeners.class);
+
+  /** The maximum number of entities whose last event is remembered for each listener. */
+  private static final int MAX_POSITIONS = 1 << 16;
+
+  private static final AbstractExtensionId<CommitListeners> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public CommitListeners createExtension(ExtendedActorSystem system) {
+          return new CommitListeners();
+        }
+      };
+
+  private static final class Entry {
+
+    final EventSource source;
+    final Listener listener;
+    final Map<String, EventPosition> lastReported = new ConcurrentHashMap<>();
+
+    Entry(EventSource source, Listener listener) {
+      this.source = source;
+      this.listener = listener;
+    }
+  }
+
+  private final List<Entry> entries = new CopyOnWriteArrayList<>();
+
+  static CommitListeners of(ActorSystem system) {
+    return ID.get(system);
+  }
+
+  ConsumerStore.Subscription add(EventSource source, Listener listener) {
+    Entry entry = new Entry(source, listener);
+    entries.add(entry);
+    return () -> entries.remove(entry);
+  }
+
+  /** Throws if an entity of a consumed service has an ID that the triggers would not recognize. */
+  void requirePrefix(ActorPath actor, String persistenceId) {
+    for (Entry entry : entries) {
+      EventSource source = entry.source;
+      if (!isEntity(source, persistenceId)
+          && StoringService.serviceOf(actor).equals(source.service())) {
+        throw new IllegalArgumentException(
+            String.format(
+                Locale.ROOT,
+                "The events of %s have consumers, which would not receive the events of the"
+                    + " persistence ID '%s' (expected: '%s' followed by the key)",
+                source.service(),
+                persistenceId,
+                source.idPrefix()));
+      }
+    }
+  }
+
+  private static boolean isEntity(EventSource source, String persistenceId) {
+    return persistenceId.startsWith(source.idPrefix());
+  }
+
+  /** Reports the events of one committed write. */
+  void onCommitted(String persistenceId, List<Insert> rows, Serialization serialization) {
+    for (Entry entry : entries) {
+      if (isEntity(entry.source, persistenceId)) {
+        String key = entry.source.keyOf(persistenceId);
+        List<StoredEvent> events =
+            rows.stream().map(each -> each.row().toEvent(key, serialization)).toList();
+        boolean contiguous = advance(entry, persistenceId, events);
+        run(() -> entry.listener.onCommitted(events, contiguous));
+      }
+    }
+  }
+
+  /** Remembers the last event, and returns whether the first one follows the previous report. */
+  private static boolean advance(Entry entry, String persistenceId, List<StoredEvent> events) {
+    if (entry.lastReported.size() >= MAX_POSITIONS) {
+      entry.lastReported.clear();
+    }
+    StoredEvent first = events.get(0);
+    EventPosition previous =
+        entry.lastReported.put(persistenceId, events.get(events.size() - 1).position());
+    return first.sequenceNumber() == 1
+        || new EventPosition(first.sequenceNumber() - 1, first.writer()).equals(previous);
+  }
+
+  void onErased(String persistenceId) {
+    for (Entry entry : entries) {
+      if (isEntity(entry.source, persistenceId)) {
+        entry.lastReported.remove(persistenceId);
+        run(() -> entry.listener.onErased(entry.source.keyOf(persistenceId)));
+      }
+    }
+  }
+
+  /** Runs a listener, whose failure must not fail a write that has committed. */
+  private static void run(Runnable listener) {
+    try {
+      listener.run();
+    } catch (RuntimeException e) {
+      LOG.warn("A commit listener failed. Its events will be read from the database.", e);
+    }
+  }
+}

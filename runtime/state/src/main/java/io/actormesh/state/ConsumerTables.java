@@ -1,0 +1,160 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.actormesh.runtime.state.StateSettings;
+/** A helper that creates and verifies the tables and triggers of consumers. All methods block. */
+final class ConsumerTables {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConsumerTables.class);
+
+  private static final String POSTGRESQL_TRIGGERS =
+      """
+      SELECT tgname FROM pg_trigger WHERE tgrelid = to_regclass(?) AND tgenabled IN ('O', 'A')
+        AND tgname IN ('actormesh_capture', 'actormesh_retain')\
+      """;
+
+  private static final String H2_TRIGGERS =
+      """
+      SELECT trigger_name FROM information_schema.triggers WHERE upper(event_object_table) = upper(?)
+        AND upper(event_object_schema) = upper(coalesce(nullif(?, ''), current_schema))
+        AND upper(trigger_name) IN ('ACTORMESH_CAPTURE', 'ACTORMESH_RETAIN')\
+      """;
+
+  /** The lock that serializes creation in H2, whose DDL statements are not transactional. */
+  private static final Object H2_LOCK = new Object();
+
+  private final Database database;
+  private final SqlTemplate journal;
+  private final StateSettings settings;
+  private final AtomicInteger attempts = new AtomicInteger();
+
+  ConsumerTables(Database database, SqlTemplate journal, StateSettings settings) {
+    this.database = database;
+    this.journal = journal;
+    this.settings = settings;
+  }
+
+  /** Returns whether the registry exists, without causing an error in PostgreSQL's log. */
+  boolean exist(Connection connection) throws SQLException {
+    return database == Database.POSTGRESQL
+        ? Jdbc.exists(connection, "SELECT 1 WHERE to_regclass('actormesh_consumer') IS NOT NULL")
+        : database == Database.H2 && Tables.exists(connection, "actormesh_consumer");
+  }
+
+  /**
+   * Creates the tables and triggers if they are missing and the settings allow it.
+   *
+   * @throws IllegalArgumentException if they are missing and cannot be created
+   */
+  void ensure(Connection connection) throws SQLException {
+    if (verify(connection)) {
+      return;
+    }
+    if (!settings.createsTables()) {
+      throw new IllegalArgumentException(
+          "The database "
+              + settings
+              + " has no table actormesh_consumer, or lacks its triggers. Run "
+              + script()
+              + ", or set actormesh.state.create-tables = on");
+    }
+    try {
+      if (database == Database.POSTGRESQL) {
+        var unused = Connections.inTransaction(connection, this::createInPostgres);
+      } else {
+        synchronized (H2_LOCK) {
+          create(connection);
+        }
+      }
+    } catch (SQLException e) {
+      if (SqlErrors.isPermanent(e)) {
+        throw new IllegalArgumentException(
+            "Failed to create the consumer tables in "
+                + settings
+                + ": "
+                + SqlErrors.describe(e)
+                + ". As the owner of the journal table, run "
+                + script(),
+            e);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns whether the tables and triggers exist.
+   *
+   * @throws IllegalArgumentException if consumers are registered but a trigger is missing. Creating
+   *     the trigger automatically would hide the loss of events
+   */
+  boolean verify(Connection connection) throws SQLException {
+    if (!exist(connection)) {
+      return false;
+    }
+    // Read the registry first, because a consumer is registered only after the triggers exist.
+    boolean registered =
+        Jdbc.exists(connection, "SELECT 1 FROM actormesh_consumer WHERE name > '' LIMIT 1");
+    boolean triggers = hasTriggers(connection);
+    if (registered && !triggers) {
+      throw new IllegalArgumentException(
+          "The trigger actormesh_capture or actormesh_retain in "
+              + settings
+              + " is missing or disabled, so consumers may have missed events. Run "
+              + script()
+              + ". To deliver the missed events, retire each consumer and register it from the"
+              + " beginning");
+    }
+    return triggers;
+  }
+
+  private boolean hasTriggers(Connection connection) throws SQLException {
+    List<String> names =
+        database == Database.POSTGRESQL
+            ? Jdbc.strings(connection, POSTGRESQL_TRIGGERS, journal.expand("{event_journal}"))
+            : Jdbc.strings(
+                connection,
+                H2_TRIGGERS,
+                journal.tables().getString("event_journal.tableName"),
+                journal.tables().getString("event_journal.schemaName").strip());
+    return names.size() == 2;
+  }
+
+  private boolean createInPostgres(Connection transaction) throws SQLException {
+    String encoding = Jdbc.strings(transaction, "SHOW server_encoding").get(0);
+    if (!encoding.equals("UTF8")) {
+      throw new IllegalArgumentException(
+          "Event consumers require a database with the encoding UTF8, but "
+              + settings
+              + " has the encoding "
+              + encoding);
+    }
+    Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
+    // Creating a trigger waits for open writes, and new writes queue behind it, so the wait must be
+    // short. Every tenth attempt exceeds deadlock_timeout, after which autovacuum yields its lock.
+    int timeoutMillis = attempts.incrementAndGet() % 10 == 0 ? 1500 : 200;
+    Jdbc.execute(transaction, "SET LOCAL lock_timeout = " + timeoutMillis);
+    create(transaction);
+    return true;
+  }
+
+  private void create(Connection connection) throws SQLException {
+    if (!exist(connection) || !hasTriggers(connection)) {
+      for (String statement : ConsumerSchema.statements(database, journal)) {
+        Jdbc.execute(connection, statement);
+      }
+      LOG.info("Created the tables and triggers for event consumers in {}", settings);
+    }
+  }
+
+  private String script() {
+    return "the script printed by 'java -cp <your application> io.actormesh.state.PrintTables "
+        + database.name().toLowerCase(Locale.ROOT)
+        + " consumers'";
+  }
+}

@@ -1,0 +1,183 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.BitSet;
+import java.util.Collection;
+import java.time.InstantSource;
+import javax.sql.DataSource;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import org.apache.pekko.serialization.SerializationExtension;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.state.PooledStatements.Work;
+import org.apache.pekko.actor.ActorSystem;
+
+/** The {@link ConsumerStore} for PostgreSQL and H2. It uses the connection pool of the journal. */
+final class JdbcConsumerStore implements ConsumerStore {
+
+  private final DataSource pool;
+  private final StateSettings settings;
+  private final ConsumerTables tables;
+  private final Registrar registrar;
+  private final PendingKeys keys;
+  private final PendingEvents events;
+  private final Acknowledgements acknowledgements;
+  private final Backlogs backlogs;
+  private final ConsumerCleanUp cleanUp;
+  private final CommitListeners listeners;
+
+  JdbcConsumerStore(
+      ActorSystem system, Database database, DataSource pool, StateSettings settings) {
+    InstantSource clock = InstantSource.system();
+    SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
+    OpenWriters writers = new OpenWriters(database, journal);
+    this.pool = pool;
+    this.settings = settings;
+    this.tables = new ConsumerTables(database, journal, settings);
+    this.keys = new PendingKeys(database);
+    this.registrar = new Registrar(writers, new Backfill(journal, keys), clock);
+    this.events = new PendingEvents(journal, SerializationExtension.get(system));
+    this.acknowledgements = new Acknowledgements(database, journal);
+    this.backlogs = new Backlogs(clock);
+    this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
+    this.listeners = CommitListeners.of(system);
+  }
+
+  @Override
+  public RegisteredConsumer register(ConsumerRegistration registration) {
+    return run(
+        connection -> {
+          tables.ensure(connection);
+          return registrar.register(connection, registration);
+        });
+  }
+
+  @Override
+  public List<RegisteredConsumer> consumers() {
+    return run(
+        connection -> tables.exist(connection) ? ConsumerRegistry.all(connection) : List.of());
+  }
+
+  @Override
+  public boolean retire(String name) {
+    return run(connection -> tables.exist(connection) && ConsumerRegistry.retire(connection, name));
+  }
+
+  @Override
+  public BitSet pendingPartitions(RegisteredConsumer consumer, BitSet partitions) {
+    return run(connection -> keys.partitions(connection, consumer.id(), partitions));
+  }
+
+  @Override
+  public List<PendingKey> pendingKeys(
+      RegisteredConsumer consumer, int partition, String afterKey, int limit) {
+    return run(
+        connection -> PendingKeys.page(connection, consumer.id(), partition, afterKey, limit));
+  }
+
+  @Override
+  public Map<String, PendingKey> firstPending(RegisteredConsumer consumer, Collection<String> all) {
+    return run(connection -> keys.first(connection, consumer, all));
+  }
+
+  @Override
+  public List<StoredEvent> events(
+      RegisteredConsumer consumer, String key, EventPosition after, int limit) {
+    return run(connection -> events.read(connection, consumer, key, after, limit));
+  }
+
+  @Override
+  public void acknowledge(RegisteredConsumer consumer, List<Acknowledgement> all) {
+    run(
+        connection -> {
+          acknowledgements.acknowledge(connection, consumer, all);
+          return true;
+        });
+  }
+
+  @Override
+  public void acknowledge(
+      RegisteredConsumer consumer, List<Acknowledgement> all, Transaction work) {
+    inTransaction(
+        transaction -> {
+          work.run(
+              transaction, acknowledgements.acknowledgeExclusively(transaction, consumer, all));
+          return true;
+        });
+  }
+
+  @Override
+  public void recordFailure(RegisteredConsumer consumer, String key, DeliveryFailure failure) {
+    run(
+        connection -> {
+          DeliveryFailures.record(connection, consumer, key, failure);
+          return true;
+        });
+  }
+
+  @Override
+  public List<PendingKey> failingKeys(RegisteredConsumer consumer, String afterKey, int limit) {
+    return run(connection -> DeliveryFailures.page(connection, consumer.id(), afterKey, limit));
+  }
+
+  @Override
+  public boolean retry(RegisteredConsumer consumer, String key) {
+    return run(connection -> DeliveryFailures.retry(connection, consumer.id(), key));
+  }
+
+  @Override
+  public int retryAll(RegisteredConsumer consumer) {
+    return run(connection -> DeliveryFailures.retryAll(connection, consumer.id()));
+  }
+
+  @Override
+  public long skip(RegisteredConsumer consumer, String key, long upTo) {
+    long skipped =
+        inTransaction(transaction -> acknowledgements.skip(transaction, consumer, key, upTo));
+    backlogs.invalidate(consumer.id());
+    return skipped;
+  }
+
+  @Override
+  public ConsumerBacklog backlog(RegisteredConsumer consumer) {
+    return run(connection -> backlogs.get(connection, consumer.id()));
+  }
+
+  @Override
+  public boolean cleanUp() {
+    return run(connection -> tables.verify(connection) && cleanUp.run(connection));
+  }
+
+  @Override
+  public Subscription listen(EventSource source, Listener listener) {
+    return listeners.add(source, listener);
+  }
+
+  @CanIgnoreReturnValue
+  private <T> T inTransaction(Work<T> work) {
+    return run(connection -> Connections.inTransaction(connection, work));
+  }
+
+  @CanIgnoreReturnValue
+  private <T> T run(Work<T> work) {
+    try (Connection connection = pool.getConnection()) {
+      return work.execute(connection);
+    } catch (SQLException e) {
+      throw new StoreUnavailableException(
+          "Failed to access the state database " + settings + ": " + SqlErrors.describe(e), e);
+    }
+  }
+}

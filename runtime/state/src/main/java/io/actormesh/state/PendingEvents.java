@@ -1,0 +1,106 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Locale;
+import org.apache.pekko.serialization.Serialization;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.state.JournalRow.Value;
+
+/** The query for the pending events of one key. All methods block. */
+final class PendingEvents {
+
+  /** The number after the caller's position, or 0 if the journal has no event at that position. */
+  private static final String START =
+      """
+      coalesce((SELECT {sequenceNumber} + 1 FROM {event_journal}
+        WHERE {persistenceId} = ?4 AND {sequenceNumber} = ?5 AND {writer} = ?6), 0)\
+      """;
+
+  private static final String FIRST_ROW =
+      " FROM actormesh_pending WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3"
+          + (" AND last_number >= " + START + PendingKeys.IN_ORDER + " LIMIT 1)");
+
+  /**
+   * One statement, so that it never combines rows from before and after an erasure. It needs no
+   * upper bound, because every event after a pending event is pending too.
+   */
+  private static final String SELECT =
+      "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
+          + (" {eventPayload}, (SELECT last_number" + FIRST_ROW)
+          + " FROM {event_journal} WHERE {persistenceId} = ?4 AND {sequenceNumber} >="
+          + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
+          + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
+
+  /** An event, and the last sequence number of the first pending row. */
+  private record Row(StoredEvent event, long endOfFirstRange) {}
+
+  private final NumberedSql select;
+  private final Serialization serialization;
+
+  PendingEvents(SqlTemplate journal, Serialization serialization) {
+    this.select = new NumberedSql(journal.expand(SELECT));
+    this.serialization = serialization;
+  }
+
+  /** Implements {@link ConsumerStore#events}. */
+  List<StoredEvent> read(
+      Connection connection, RegisteredConsumer consumer, String key, EventPosition after, int limit)
+      throws SQLException {
+    List<Row> rows = select(connection, consumer, key, after, limit);
+    if (rows.isEmpty() && after.equals(EventPosition.START)) {
+      Optional<PendingKey> pending = PendingKeys.first(connection, consumer, key);
+      if (pending.isPresent()) {
+        // Usually the event has committed between the two queries.
+        rows = select(connection, consumer, key, after, limit);
+        if (rows.isEmpty() && pending.equals(PendingKeys.first(connection, consumer, key))) {
+          throw missing(consumer, key, pending.get().first());
+        }
+      }
+    }
+    if (!rows.isEmpty() && rows.get(0).event().sequenceNumber() > rows.get(0).endOfFirstRange()) {
+      throw missing(consumer, key, rows.get(0).endOfFirstRange());
+    }
+    return rows.stream().map(Row::event).toList();
+  }
+
+  private List<Row> select(
+      Connection connection, RegisteredConsumer consumer, String key, EventPosition after, int limit)
+      throws SQLException {
+    EventSource source = consumer.source();
+    return Jdbc.query(
+        connection,
+        select.text(),
+        row ->
+            new Row(
+                Value.from(row, 4)
+                    .toEvent(key, row.getLong(1), row.getString(2), row.getLong(3), serialization),
+                row.getLong(7)),
+        select.arguments(
+            consumer.id(),
+            source.partitionOf(key),
+            key,
+            source.persistenceId(key),
+            after.sequenceNumber(),
+            after.writer(),
+            limit));
+  }
+
+  private static IllegalStateException missing(
+      RegisteredConsumer consumer, String key, long sequenceNumber) {
+    return new IllegalStateException(
+        String.format(
+            Locale.ROOT,
+            "Event %d of %s is pending for the consumer '%s', but is missing from the journal."
+                + " Restore the event from a backup, or skip it",
+            sequenceNumber,
+            consumer.source().persistenceId(key),
+            consumer.name()));
+  }
+}

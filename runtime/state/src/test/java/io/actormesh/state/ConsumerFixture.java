@@ -1,0 +1,158 @@
+package io.actormesh.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.time.Duration;
+import java.nio.file.Path;
+import com.typesafe.config.ConfigFactory;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+
+/** A {@link ConsumerStore} and a journal in a local actor system, with helpers to write events. */
+final class ConsumerFixture implements AutoCloseable {
+
+  static final int PARTITIONS = 8;
+
+  private static final AtomicInteger SOURCES = new AtomicInteger();
+
+  final String url;
+  final ActorTestKit kit;
+  final StateDatabase database;
+  final ConsumerStore store;
+
+  ConsumerFixture(String url) {
+    this(url, true, "");
+  }
+
+  ConsumerFixture(String url, boolean createsTables, String config) {
+    StateSettings settings = new StateSettings(url, "shop", "", Path.of("unused"), 6, createsTables);
+    JdbcStateStore state = new JdbcStateStore();
+    state.prepare(settings);
+    this.url = url;
+    this.kit =
+        ActorTestKit.create(
+            ConfigFactory.parseString(
+                    """
+                    pekko.actor.provider = local
+                    pekko.actor.testkit.typed.system-shutdown-default = 60 s
+                    jdbc-journal.circuit-breaker.call-timeout = 60 s
+                    """
+                        + config)
+                .withFallback(state.persistenceConfig(settings)));
+    this.database = state.database(kit.system(), settings);
+    this.store = database.consumers();
+  }
+
+  static String h2(String name) {
+    return "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
+  }
+
+  /** Returns a source that no other test uses. */
+  static EventSource newSource() {
+    String service = "source" + SOURCES.incrementAndGet();
+    return new EventSource(service, service + "|", PARTITIONS);
+  }
+
+  @CanIgnoreReturnValue
+  RegisteredConsumer register(String name, EventSource source, boolean fromBeginning) {
+    return register(new ConsumerRegistration(name, source, fromBeginning));
+  }
+
+  @CanIgnoreReturnValue
+  RegisteredConsumer register(ConsumerRegistration registration) {
+    return await()
+        .atMost(120, SECONDS)
+        .pollDelay(Duration.ZERO)
+        .ignoreException(StoreUnavailableException.class)
+        .until(() -> store.register(registration), RegisteredConsumer::active);
+  }
+
+  /** Persists the events atomically through a new actor, and returns all events of the key. */
+  @CanIgnoreReturnValue
+  List<Object> persist(EventSource source, String key, Object... events) throws Exception {
+    var actor = kit.spawn(new Notes(source.persistenceId(key)));
+    CompletableFuture<List<Object>> all = new CompletableFuture<>();
+    actor.tell(new Notes.Add(List.of(events), all));
+    try {
+      return all.get(60, SECONDS);
+    } finally {
+      kit.stop(actor, Duration.ofSeconds(30));
+    }
+  }
+
+  /** Inserts one event with plain SQL, like a node that knows nothing about consumers. */
+  static void insert(Connection connection, EventSource source, String key, long number)
+      throws SQLException {
+    Jdbc.update(
+        connection,
+        """
+        INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,
+            adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+          VALUES (?, ?, 'other', 1, '', 20, '', ?)\
+        """,
+        source.persistenceId(key),
+        number,
+        ("e" + number).getBytes(UTF_8));
+  }
+
+  /** Opens a connection whose transaction stays open until the test commits it. */
+  Connection begin() throws SQLException {
+    Connection connection = Sql.connect(url);
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  List<StoredEvent> pending(RegisteredConsumer consumer, String key) {
+    return store.events(consumer, key, EventPosition.START, 1000);
+  }
+
+  List<Object> payloads(RegisteredConsumer consumer, String key) {
+    return pending(consumer, key).stream().map(event -> event.payload().get()).toList();
+  }
+
+  /** Returns the pending keys of all partitions, which it reads in small pages. */
+  List<String> keys(RegisteredConsumer consumer) {
+    BitSet all = new BitSet();
+    all.set(0, consumer.source().partitions());
+    List<String> keys = new ArrayList<>();
+    for (int partition : store.pendingPartitions(consumer, all).stream().toArray()) {
+      List<PendingKey> page = store.pendingKeys(consumer, partition, "", 3);
+      while (!page.isEmpty()) {
+        page.forEach(pending -> keys.add(pending.key()));
+        page = store.pendingKeys(consumer, partition, keys.get(keys.size() - 1), 3);
+      }
+    }
+    return keys;
+  }
+
+  static List<Acknowledgement> acknowledgement(List<StoredEvent> events) {
+    StoredEvent first = events.get(0);
+    EventPosition last = events.get(events.size() - 1).position();
+    return List.of(new Acknowledgement(first.key(), first.sequenceNumber(), last));
+  }
+
+  @Override
+  public void close() {
+    kit.shutdownTestKit();
+  }
+}

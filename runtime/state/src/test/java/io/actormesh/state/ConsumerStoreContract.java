@@ -1,0 +1,50 @@
+package io.actormesh.state;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import static io.actormesh.state.ConsumerFixture.acknowledgement;
+import static io.actormesh.state.ConsumerFixture.insert;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** The state that the contracts of {@link ConsumerStore} share. Each test has its own source. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+abstract class ConsumerStoreContract {
+
+  final ConsumerFixture db;
+  final ConsumerStore store;
+  final EventSource source = ConsumerFixture.newSource();
+  final String name = source.service() + "-mail";
+
+  ConsumerStoreContract(ConsumerFixture db) {
+    this.db = db;
+    this.store = db.store;
+  }
+
+  @CanIgnoreReturnValue
+  RegisteredConsumer fromNow() {
+    return db.register(name, source, false);
+  }
+
+  /** Registers a consumer that has a derived table, and creates the table. */
+  RegisteredConsumer view() throws SQLException {
+    Sql.execute(db.url, "create table " + source.service() + " (id varchar(200))");
+    Optional<DerivedTable> table = Optional.of(new DerivedTable(source.service(), "id"));
+    return db.register(new ConsumerRegistration(name + "-view", source, false, table));
+  }
+
+  long storedEvents(String key) throws SQLException {
+    return Sql.count(
+        db.url, "event_journal where persistence_id = '" + source.persistenceId(key) + "'");
+  }
+}

@@ -1,0 +1,45 @@
+package io.actormesh.state;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Nested;
+
+/** Runs the contracts of {@link ConsumerStore} on H2. */
+class H2ConsumerStoreTest {
+
+  private static ConsumerFixture fixture;
+
+  @BeforeAll
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  static void start() {
+    fixture = new ConsumerFixture(ConsumerFixture.h2("consumer-store"));
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  @Nested
+  class Registration extends ConsumerRegistrationContract {
+    Registration() {
+      super(fixture);
+    }
+  }
+
+  @Nested
+  class Events extends PendingEventsContract {
+    Events() {
+      super(fixture);
+    }
+  }
+
+  @Nested
+  class Deletion extends PendingDeletionContract {
+    Deletion() {
+      super(fixture);
+    }
+  }
+}

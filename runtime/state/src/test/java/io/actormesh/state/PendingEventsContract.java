@@ -1,0 +1,159 @@
+package io.actormesh.state;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import static io.actormesh.state.ConsumerFixture.acknowledgement;
+import static io.actormesh.state.ConsumerFixture.insert;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** Tests reading, acknowledging and skipping pending events. */
+abstract class PendingEventsContract extends ConsumerStoreContract {
+
+  PendingEventsContract(ConsumerFixture db) {
+    super(db);
+  }
+
+  @Test
+  void acknowledgementRemovesExactlyItsEvents() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    RegisteredConsumer other = db.register(name + "-other", source, false);
+    db.persist(source, "a", "one");
+    db.persist(source, "a", "two", "three", "four");
+    db.persist(source, "a", "five");
+    List<StoredEvent> events = db.pending(consumer, "a");
+
+    assertThat(store.events(consumer, "a", events.get(2).position(), 1))
+        .extracting(StoredEvent::sequenceNumber)
+        .containsExactly(4L);
+    store.acknowledge(consumer, acknowledgement(events.subList(0, 2)));
+    store.acknowledge(consumer, acknowledgement(events.subList(0, 2)));
+    assertThat(db.payloads(consumer, "a")).containsExactly("three", "four", "five");
+    assertThat(store.backlog(consumer).events()).isEqualTo(3);
+
+    store.acknowledge(consumer, acknowledgement(events));
+    assertThat(db.keys(consumer)).isEmpty();
+    assertThat(store.backlog(consumer))
+        .isEqualTo(new ConsumerBacklog(0, 0, Optional.empty(), false));
+    assertThat(db.pending(other, "a")).hasSize(5);
+  }
+
+  @Test
+  void lateCommitSurvivesLaterCommitsAndAcknowledgements() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    db.persist(source, "a", "one");
+    try (Connection formerOwner = db.begin()) {
+      insert(formerOwner, source, "a", 2);
+      db.persist(source, "b", "one");
+      store.acknowledge(consumer, acknowledgement(db.pending(consumer, "a")));
+      store.acknowledge(consumer, acknowledgement(db.pending(consumer, "b")));
+      assertThat(db.keys(consumer)).isEmpty();
+      formerOwner.commit();
+    }
+
+    assertThat(db.keys(consumer)).containsExactly("a");
+    assertThat(db.payloads(consumer, "a")).containsExactly("e2");
+  }
+
+  @Test
+  void rolledBackEventIsNotPending() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    try (Connection writer = db.begin()) {
+      insert(writer, source, "a", 1);
+      writer.rollback();
+    }
+
+    assertThat(db.keys(consumer)).isEmpty();
+  }
+
+  @Test
+  void transactionAppliesEventsExactlyOnce() throws Exception {
+    RegisteredConsumer view = view();
+    db.persist(source, "a", "one", "two", "three");
+    List<StoredEvent> events = db.pending(view, "a");
+    List<Set<String>> applied = new ArrayList<>();
+    ConsumerStore.Transaction apply = (connection, keys) -> applied.add(keys);
+
+    ConsumerStore.Transaction failing =
+        (connection, keys) -> Jdbc.execute(connection, "delete from missing_table");
+    assertThatThrownBy(() -> store.acknowledge(view, acknowledgement(events), failing))
+        .isInstanceOf(StoreUnavailableException.class);
+    store.acknowledge(view, acknowledgement(events.subList(0, 2)), apply);
+    store.acknowledge(view, acknowledgement(events), apply);
+
+    assertThat(applied).containsExactly(Set.of("a"), Set.of());
+    assertThat(db.payloads(view, "a")).containsExactly("three");
+  }
+
+  @Test
+  void failureIsStoredUntilItsEventIsSkippedOrAcknowledged() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    db.persist(source, "a", "one", "two", "three");
+    db.persist(source, "b", "one");
+    DeliveryFailure failure = new DeliveryFailure(2, 3, "boom", Instant.ofEpochMilli(5000));
+    store.recordFailure(consumer, "a", failure);
+    store.acknowledge(consumer, acknowledgement(db.pending(consumer, "a").subList(0, 1)));
+
+    assertThat(store.failingKeys(consumer, "", 10))
+        .singleElement()
+        .satisfies(key -> assertThat(key.failure()).contains(failure));
+    assertThat(store.backlog(consumer).failingKeys()).isEqualTo(1);
+    assertThat(store.retry(consumer, "b")).isFalse();
+    assertThat(store.retry(consumer, "a")).isTrue();
+    assertThat(store.failingKeys(consumer, "", 1).get(0).failure())
+        .contains(new DeliveryFailure(2, 3, "boom", Instant.EPOCH));
+
+    assertThat(store.skip(consumer, "a", 2)).isEqualTo(1);
+    assertThat(store.retryAll(consumer)).isZero();
+    assertThat(db.payloads(consumer, "a")).containsExactly("three");
+
+    store.recordFailure(consumer, "a", new DeliveryFailure(3, 1, "\0".repeat(5000), Instant.EPOCH));
+    assertThat(store.retryAll(consumer)).isEqualTo(1);
+    assertThat(store.skip(consumer, "a", Long.MAX_VALUE)).isEqualTo(1);
+    assertThat(db.keys(consumer)).containsExactly("b");
+  }
+
+  @Test
+  void listenerLearnsWhetherItHasSeenTheEarlierEvents() throws Exception {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    ConsumerStore.Subscription subscription =
+        store.listen(
+            source,
+            new ConsumerStore.Listener() {
+              @Override
+              public void onCommitted(List<StoredEvent> events, boolean contiguous) {
+                seen.add(events.stream().map(e -> e.payload().get()).toList() + " " + contiguous);
+              }
+
+              @Override
+              public void onErased(String key) {
+                seen.add("erased " + key);
+              }
+            });
+    db.persist(source, "a", "one", "two");
+    var restarted = db.kit.spawn(new Notes(source.persistenceId("a")));
+    restarted.tell(new Notes.Add(List.of("three"), new CompletableFuture<>()));
+    restarted.tell(new Notes.Add(List.of("four"), new CompletableFuture<>()));
+    await().atMost(30, SECONDS).until(() -> seen.size() == 3);
+    var unused = db.database.erase(source.persistenceId("a"));
+    subscription.cancel();
+    db.persist(source, "b", "unseen");
+
+    assertThat(seen).containsExactly("[one, two] true", "[three] false", "[four] true", "erased a");
+  }
+}
