@@ -83,6 +83,11 @@ final class ConsumerTables {
                 + script(),
             e);
       }
+      if (SqlErrors.isLockTimeout(e)) {
+        throw new SQLException(
+            "Cannot add the triggers for consumers while an open write or a vacuum locks the journal",
+            e.getSQLState());
+      }
       throw e;
     }
   }

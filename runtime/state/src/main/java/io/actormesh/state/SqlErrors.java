@@ -40,6 +40,11 @@ final class SqlErrors {
         .contains(sqlState(failure));
   }
 
+  /** Returns whether PostgreSQL canceled a statement because of {@code lock_timeout}. */
+  static boolean isLockTimeout(Throwable failure) {
+    return sqlState(failure).equals("55P03");
+  }
+
   static boolean isReadOnly(Throwable failure) {
     return sqlState(failure).equals("25006");
   }

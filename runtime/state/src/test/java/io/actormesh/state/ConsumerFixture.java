@@ -38,7 +38,6 @@ final class ConsumerFixture implements AutoCloseable {
   final String url;
   final ActorTestKit kit;
   final StateDatabase database;
-  final ConsumerStore store;
 
   ConsumerFixture(String url) {
     this(url, true, "");
@@ -60,7 +59,10 @@ final class ConsumerFixture implements AutoCloseable {
                         + config)
                 .withFallback(state.persistenceConfig(settings)));
     this.database = state.database(kit.system(), settings);
-    this.store = database.consumers();
+  }
+
+  ConsumerStore store() {
+    return database.consumers();
   }
 
   static String h2(String name) {
@@ -84,7 +86,7 @@ final class ConsumerFixture implements AutoCloseable {
         .atMost(120, SECONDS)
         .pollDelay(Duration.ZERO)
         .ignoreException(StoreUnavailableException.class)
-        .until(() -> store.register(registration), RegisteredConsumer::active);
+        .until(() -> store().register(registration), RegisteredConsumer::active);
   }
 
   /** Persists the events atomically through a new actor, and returns all events of the key. */
@@ -123,7 +125,7 @@ final class ConsumerFixture implements AutoCloseable {
   }
 
   List<StoredEvent> pending(RegisteredConsumer consumer, String key) {
-    return store.events(consumer, key, EventPosition.START, 1000);
+    return store().events(consumer, key, EventPosition.START, 1000);
   }
 
   List<Object> payloads(RegisteredConsumer consumer, String key) {
@@ -135,11 +137,11 @@ final class ConsumerFixture implements AutoCloseable {
     BitSet all = new BitSet();
     all.set(0, consumer.source().partitions());
     List<String> keys = new ArrayList<>();
-    for (int partition : store.pendingPartitions(consumer, all).stream().toArray()) {
-      List<PendingKey> page = store.pendingKeys(consumer, partition, "", 3);
+    for (int partition : store().pendingPartitions(consumer, all).stream().toArray()) {
+      List<PendingKey> page = store().pendingKeys(consumer, partition, "", 3);
       while (!page.isEmpty()) {
         page.forEach(pending -> keys.add(pending.key()));
-        page = store.pendingKeys(consumer, partition, keys.get(keys.size() - 1), 3);
+        page = store().pendingKeys(consumer, partition, keys.get(keys.size() - 1), 3);
       }
     }
     return keys;

@@ -28,7 +28,7 @@ abstract class ConsumerStoreContract {
 
   ConsumerStoreContract(ConsumerFixture db) {
     this.db = db;
-    this.store = db.store;
+    this.store = db.store();
   }
 
   @CanIgnoreReturnValue

@@ -1,5 +1,8 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -48,7 +51,7 @@ class PgBouncerTest {
   @TempDir Path folder;
 
   @Test
-  void allEventsAreStoredWithTransactionPooling() throws Exception {
+  void allEventsAreStoredAndConsumedWithTransactionPooling() throws Exception {
     Optional<Path> program = InstalledServers.findExecutable("pgbouncer", "pgbouncer/usr/sbin");
     assumeTrue(program.isPresent(), "PgBouncer is not installed");
     try (PostgresServer database = PostgresServer.start()) {
@@ -62,13 +65,32 @@ class PgBouncerTest {
             .atMost(30, SECONDS)
             .ignoreExceptions()
             .until(() -> statementTimeout(url).equals("8s"));
-        addToAll(url);
+        try (ConsumerFixture db = new ConsumerFixture(url)) {
+          RegisteredConsumer consumer =
+              db.register("mail", new EventSource("cart", "cart|", 64), true);
+          addToAll(url);
+          acknowledgeAll(db, consumer);
+        }
       } finally {
         pool.destroyForcibly().waitFor(10, SECONDS);
       }
 
       assertThat(database.count("event_journal where not deleted")).isEqualTo(CARTS * ROUNDS);
     }
+  }
+
+  private static void acknowledgeAll(ConsumerFixture db, RegisteredConsumer consumer) {
+    assertThat(db.store().backlog(consumer).events()).isEqualTo(CARTS * ROUNDS);
+    for (String key : db.keys(consumer)) {
+      List<StoredEvent> events = db.pending(consumer, key);
+      db.store().acknowledge(consumer, ConsumerFixture.acknowledgement(events.subList(0, 1)));
+      db.store()
+          .acknowledge(
+              consumer,
+              ConsumerFixture.acknowledgement(events.subList(1, ROUNDS)),
+              (transaction, keys) -> assertThat(keys).containsExactly(key));
+    }
+    assertThat(db.keys(consumer)).isEmpty();
   }
 
   private static String fromPage(String pattern) throws IOException {
