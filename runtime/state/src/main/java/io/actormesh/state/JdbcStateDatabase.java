@@ -1,5 +1,10 @@
 package io.actormesh.state;
 
+import scala.jdk.javaapi.CollectionConverters;
+import org.apache.pekko.persistence.journal.EventAdapters;
+import org.apache.pekko.persistence.journal.EventAdapter;
+import org.apache.pekko.persistence.Persistence;
+import java.util.function.Supplier;
 import java.util.Optional;
 import io.actormesh.runtime.state.ConsumerStore;
 import com.typesafe.config.Config;
@@ -36,6 +41,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final ConsumerStore consumers;
   private final boolean meshJournal;
   private final HikariDataSource pool;
+  private final Supplier<EventAdapters> adapters;
   private volatile boolean verified;
 
   JdbcStateDatabase(ActorSystem<?> system, String url, StateSettings settings) {
@@ -43,6 +49,7 @@ final class JdbcStateDatabase implements StateDatabase {
     SlickDatabase slick =
         ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
             .database(config.getConfig("jdbc-journal"));
+    this.adapters = () -> Persistence.get(system).adaptersFor("jdbc-journal");
     this.settings = settings;
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
@@ -156,6 +163,12 @@ final class JdbcStateDatabase implements StateDatabase {
               + " pekko.persistence.journal.plugin and jdbc-journal.class");
     }
     return consumers;
+  }
+
+  @Override
+  public List<Object> fromJournal(Object event, String adapterManifest) {
+    EventAdapter adapter = adapters.get().get(event.getClass());
+    return CollectionConverters.asJava(adapter.fromJournal(event, adapterManifest).events());
   }
 
   private <T> T run(Work<T> work) {

@@ -62,9 +62,9 @@ record JournalRow(
 
     /** Returns this value as an event for consumers, without deserializing it. */
     StoredEvent toEvent(
-        String key, long number, String writer, long timestamp, Serialization serialization) {
+        String key, long number, String writer, long timestamp, String adapterManifest, Serialization serialization) {
       Instant time = Instant.ofEpochMilli(timestamp);
-      return new StoredEvent(key, number, writer, time, bytes.length, () -> read(serialization));
+      return new StoredEvent(key, number, writer, time, adapterManifest, bytes.length, () -> read(serialization));
     }
   }
 
@@ -89,7 +89,7 @@ record JournalRow(
   }
 
   StoredEvent toEvent(String key, Serialization serialization) {
-    return event.toEvent(key, sequenceNumber, writer, timestamp, serialization);
+    return event.toEvent(key, sequenceNumber, writer, timestamp, adapterManifest, serialization);
   }
 
   /** Deserializes the event in this row. Exceptions from the serializer are propagated. */

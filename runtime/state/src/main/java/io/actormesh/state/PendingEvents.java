@@ -34,7 +34,7 @@ final class PendingEvents {
   private static final String SELECT =
       "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
           + (" {eventPayload}, (SELECT last_number" + FIRST_ROW)
-          + " FROM {event_journal} WHERE {persistenceId} = ?4 AND {sequenceNumber} >="
+          + ", {adapterManifest} FROM {event_journal} WHERE {persistenceId} = ?4 AND {sequenceNumber} >="
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
 
@@ -80,7 +80,7 @@ final class PendingEvents {
         row ->
             new Row(
                 Value.from(row, 4)
-                    .toEvent(key, row.getLong(1), row.getString(2), row.getLong(3), serialization),
+                    .toEvent(key, row.getLong(1), row.getString(2), row.getLong(3), row.getString(8), serialization),
                 row.getLong(7)),
         select.arguments(
             consumer.id(),

@@ -218,6 +218,20 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
         () -> firstProblem(node -> MembershipViews.checkMembers(node, members)));
   }
 
+  /**
+   * Waits until event consumers have handled and acknowledged all persisted events, including the
+   * events that their own calls have caused. The consumers of views and topics are included. If the
+   * wait times out, the error lists the parked keys and their failures.
+   *
+   * @param names the consumers to wait for, or none to wait for all registered consumers
+   * @throws IllegalArgumentException if a name is not that of a consumer
+   */
+  public void awaitConsumers(String... names) {
+    ConsumerProgress progress = new ConsumerProgress(this::nodes, List.of(names));
+    progress.requireKnownNames();
+    waiter.await("the consumers to catch up", progress::check);
+  }
+
   /** Kills all nodes concurrently, without draining them, and waits until they have terminated. */
   @Override
   public synchronized void close() {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import java.util.Optional;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -14,6 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param concurrency the maximum number of keys in flight on one node
  * @param timeout the time limit of one {@link EventProcessor#process} call
  * @param maxBatch the maximum number of stored events in one {@link EventBatch}
+ * @param derivedTable the table of a view; see {@code ConsumerRegistration}
  * @hidden
  */
 @ApiStatus.Internal
@@ -23,7 +26,8 @@ public record ConsumerSettings(
     boolean fromBeginning,
     int concurrency,
     Duration timeout,
-    int maxBatch) {
+    int maxBatch,
+    Optional<DerivedTable> derivedTable) {
   private static final Pattern NAME = Pattern.compile("[a-z0-9._-]{1,100}");
   private static final int DEFAULT_CONCURRENCY = 64;
   private static final int MAX_CONCURRENCY = 1024;
@@ -54,18 +58,22 @@ public record ConsumerSettings(
   /** Returns the default settings of a built-in consumer, whose name is not validated. */
   public static ConsumerSettings builtIn(String name, String service, boolean fromBeginning) {
     return new ConsumerSettings(
-        name, service, fromBeginning, DEFAULT_CONCURRENCY, DEFAULT_TIMEOUT, 1);
+        name, service, fromBeginning, DEFAULT_CONCURRENCY, DEFAULT_TIMEOUT, 1, Optional.empty());
   }
 
   public ConsumerSettings withConcurrency(int keys) {
-    return new ConsumerSettings(name, service, fromBeginning, keys, timeout, maxBatch);
+    return new ConsumerSettings(name, service, fromBeginning, keys, timeout, maxBatch, derivedTable);
   }
 
   public ConsumerSettings withTimeout(Duration limit) {
-    return new ConsumerSettings(name, service, fromBeginning, concurrency, limit, maxBatch);
+    return new ConsumerSettings(name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable);
   }
 
   public ConsumerSettings withMaxBatch(int events) {
-    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, events);
+    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, events, derivedTable);
+  }
+
+  public ConsumerSettings withDerivedTable(DerivedTable table) {
+    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, maxBatch, Optional.of(table));
   }
 }

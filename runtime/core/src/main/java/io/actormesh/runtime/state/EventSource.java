@@ -6,7 +6,7 @@ import io.actormesh.router.keyed.HeldPartitions;
  * A keyed service whose events are consumed.
  *
  * @param idPrefix the text that precedes the key in every persistence ID of the service, such as
- *     {@code cart|}; {@code PersistenceIds.prefix} determines it
+ *     {@code cart|}; {@code PersistenceIds.sample} determines it
  * @param partitions the number of partitions of the service
  */
 public record EventSource(String service, String idPrefix, int partitions) {

@@ -64,4 +64,12 @@ public interface StateDatabase {
     throw new IllegalArgumentException(
         "Event consumers require the Actormesh journal on PostgreSQL or H2");
   }
+
+  /**
+   * Applies the journal's event adapters ({@code jdbc-journal.event-adapters}) to a deserialized
+   * event, as a replay does. Does not access the database.
+   */
+  default List<Object> fromJournal(Object event, String adapterManifest) {
+    return List.of(event);
+  }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
  *
  * @param writer the UUID of the actor incarnation that wrote the event. Together with the sequence
  *     number, it identifies the event permanently, even if the key is erased and reused
+ * @param adapterManifest the manifest that an event adapter provided, or an empty string
  * @param size the size of the serialized event in bytes
  * @param payload a function that deserializes the event on each call, and throws if it cannot. The
  *     result is the journal's form of the event, to which no event adapter has been applied
@@ -17,6 +18,7 @@ public record StoredEvent(
     long sequenceNumber,
     String writer,
     Instant time,
+    String adapterManifest,
     int size,
     Supplier<Object> payload) {
 

@@ -219,6 +219,7 @@ final class Lifecycle {
     LOG.warn("Node {} is shutting down because it was removed from the cluster", parts.name());
     parts.singletons().stopImmediately();
     parts.keyed().stopImmediately();
+    var unusedStop = parts.consumers().stopAll(Duration.ZERO);
     parts.clients().close();
     CompletableFuture<?> all =
         CompletableFuture.allOf(
@@ -279,6 +280,10 @@ final class Lifecycle {
         .thenCombine(streams, (closed, ignored) -> closed)
         // Hand off the partitions of keyed services to other nodes.
         .thenCompose(closed -> parts.keyed().handOff(remaining(deadlineNanos)))
+        // Let the deliveries in flight finish and store their acknowledgements, while their
+        // handlers can still call this node's services. A hanging handler must not use up the time
+        // of the later steps.
+        .thenCompose(closed -> parts.consumers().stopAll(remaining(deadlineNanos).dividedBy(2)))
         // Hand off the singleton services. Pekko moves a singleton only when its node leaves, so
         // the node leaves the cluster in this step and serves each singleton until it has moved.
         .thenCompose(closed -> parts.singletons().handOff(remaining(deadlineNanos)))

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import org.jetbrains.annotations.ApiStatus;
+import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -106,6 +108,16 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    */
   public CompletionStage<Done> weight(String service, int weight) {
     return parts.hosting().setWeight(service, weight);
+  }
+
+  /**
+   * Returns the event consumers of this node.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public NodeConsumers consumers() {
+    return parts.consumers();
   }
 
   /** Returns the directory of the mesh's services and their endpoints. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.cluster.ClusterTls;
@@ -249,6 +250,10 @@ final class NodeParts {
 
   ServiceHosting hosting() {
     return services.hosting();
+  }
+
+  NodeConsumers consumers() {
+    return services.consumers();
   }
 
   StateHealth stateHealth() {

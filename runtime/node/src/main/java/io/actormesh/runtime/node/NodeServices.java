@@ -1,5 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.node.events.NodeConsumers;
+import java.time.Duration;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -41,6 +44,7 @@ final class NodeServices {
   private final SingletonServices singletons;
   private final KeyedServices keyed;
   private final NodePersistence persistence;
+  private final NodeConsumers consumers;
   private final Function<String, Entities> entities;
   private final ServiceHosting hosting;
 
@@ -77,6 +81,13 @@ final class NodeServices {
         new NodePersistence(
             node.actors(), plan, network.host(), reminders, node::schedule, state::isLeaving);
     NodeClients nodeClients = new NodeClients(clients, externals, reminders, entities);
+    this.consumers =
+        started.add(
+            "event consumers",
+            StopPhase.CALLER,
+            new NodeConsumers(
+                node.actors(), plan, nodeClients, network.membership().registry(), delivery(node)),
+            all -> all.stopAll(Duration.ZERO));
     this.health =
         started.add(
             "health checks",
@@ -101,6 +112,7 @@ final class NodeServices {
             nodeClients,
             health,
             persistence,
+            consumers,
             node::schedule);
     this.hosting =
         new ServiceHosting(
@@ -112,6 +124,16 @@ final class NodeServices {
             keyed,
             health,
             state::isLeaving);
+  }
+
+  private static DeliveryEnvironment delivery(NodeSystem node) {
+    return new DeliveryEnvironment(
+        node.ticker(),
+        NodeSystem.clock(),
+        node.random(),
+        node::schedule,
+        node.telemetry().tracing(),
+        node.actors().dynamicAccess().classLoader());
   }
 
   private static Externals externals(
@@ -210,6 +232,10 @@ final class NodeServices {
 
   ServiceHosting hosting() {
     return hosting;
+  }
+
+  NodeConsumers consumers() {
+    return consumers;
   }
 
   StateHealth stateHealth() {

@@ -125,27 +125,28 @@ public final class PekkoInternals {
    * Returns the persistence ID of a started behavior, or empty if the behavior is not persistent.
    */
   public static Optional<String> persistenceId(Behavior<?> started) {
+    return PersistenceSetup.of(started).map(PersistenceSetup::persistenceId);
+  }
+
+  /** Returns the {@code BehaviorSetup} of a started behavior, or empty if it is not persistent. */
+  static Optional<Object> behaviorSetup(Behavior<?> started) {
     Behavior<?> behavior = started;
     while (behavior instanceof InterceptorImpl<?, ?> layer) {
       if (PHASES.get(layer.interceptor().getClass()) != ActorPhase.PLAIN) {
-        return Optional.of(persistenceIdOf(layer.interceptor()));
+        return Optional.of(behaviorSetupOf(layer.interceptor()));
       }
       behavior = layer.nestedBehavior();
     }
     return Optional.empty();
   }
 
-  /**
-   * Reads the persistence ID by reflection from the {@code BehaviorSetup} that the interceptor of a
-   * persistent behavior captures.
-   */
-  private static String persistenceIdOf(Object interceptor) {
+  /** Reads the {@code BehaviorSetup} that the interceptor of a persistent behavior captures. */
+  private static Object behaviorSetupOf(Object interceptor) {
     try {
       for (Field field : interceptor.getClass().getDeclaredFields()) {
         if (field.getType().getSimpleName().equals("BehaviorSetup")) {
           field.setAccessible(true);
-          Object id = field.getType().getMethod("persistenceId").invoke(field.get(interceptor));
-          return (String) id.getClass().getMethod("id").invoke(id);
+          return field.get(interceptor);
         }
       }
       throw new NoSuchFieldException("BehaviorSetup in " + interceptor.getClass().getName());

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.keyed;
 
-import io.actormesh.runtime.host.actor.PekkoInternals;
+import io.actormesh.runtime.host.actor.PersistenceSetup;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,36 +29,43 @@ public final class PersistenceIds {
   private PersistenceIds() {}
 
   /**
-   * Returns the text that precedes the key in the persistence IDs of a service, which is derived
-   * from sample keys.
+   * The result of starting a service's behavior for two sample keys.
+   *
+   * @param prefix the text that precedes the key in the persistence IDs of the service
+   */
+  public record Sample(String prefix, List<PersistenceSetup> setups) {}
+
+  /**
+   * Starts a service's behavior for two sample keys.
    *
    * @return a stage that fails with an {@link IllegalArgumentException} if the behavior is not
    *     persistent, or if its persistence ID is not a constant prefix followed by the key
    */
-  public static <C> CompletionStage<String> prefix(
+  public static <C> CompletionStage<Sample> sample(
       ActorSystem<?> system, String service, Function<String, Behavior<C>> factory) {
-    Function<List<String>, CompletionStage<List<Optional<String>>>> probe =
+    Function<List<String>, CompletionStage<List<Optional<PersistenceSetup>>>> probe =
         keys ->
-            of(system, () -> factory.apply(keys.get(0)))
-                .thenCombine(of(system, () -> factory.apply(keys.get(1))), List::of);
+            setup(system, () -> factory.apply(keys.get(0)))
+                .thenCombine(setup(system, () -> factory.apply(keys.get(1))), List::of);
     return probe
         .apply(NUMERIC_KEYS)
         .handle(
-            (ids, rejected) ->
+            (setups, rejected) ->
                 rejected == null
-                    ? CompletableFuture.completedFuture(commonPrefix(service, NUMERIC_KEYS, ids))
-                    : probe.apply(UUID_KEYS).thenApply(all -> commonPrefix(service, UUID_KEYS, all)))
-        .thenCompose(prefix -> prefix);
+                    ? CompletableFuture.completedFuture(toSample(service, NUMERIC_KEYS, setups))
+                    : probe.apply(UUID_KEYS).thenApply(all -> toSample(service, UUID_KEYS, all)))
+        .thenCompose(sample -> sample);
   }
 
-  private static String commonPrefix(
-      String service, List<String> keys, List<Optional<String>> ids) {
-    if (ids.get(0).isEmpty() || ids.get(1).isEmpty()) {
+  private static Sample toSample(
+      String service, List<String> keys, List<Optional<PersistenceSetup>> probed) {
+    List<PersistenceSetup> setups = probed.stream().flatMap(Optional::stream).toList();
+    if (setups.size() < keys.size()) {
       throw new IllegalArgumentException(
           "The behavior of " + service + " does not start as an EventSourcedBehavior");
     }
-    String first = ids.get(0).get();
-    String second = ids.get(1).get();
+    String first = setups.get(0).persistenceId();
+    String second = setups.get(1).persistenceId();
     String prefix = first.substring(0, Math.max(0, first.length() - keys.get(0).length()));
     if (prefix.isEmpty()
         || !first.equals(prefix + keys.get(0))
@@ -73,7 +80,7 @@ public final class PersistenceIds {
               first,
               second));
     }
-    return prefix;
+    return new Sample(prefix, setups);
   }
 
   /**
@@ -85,18 +92,24 @@ public final class PersistenceIds {
    */
   public static <C> CompletionStage<Optional<String>> of(
       ActorSystem<?> system, Supplier<Behavior<C>> factory) {
-    CompletableFuture<Optional<String>> id = new CompletableFuture<>();
+    return setup(system, factory).thenApply(setup -> setup.map(PersistenceSetup::persistenceId));
+  }
+
+  /** Returns the configuration of a persistent behavior, which is started as in {@link #of}. */
+  public static <C> CompletionStage<Optional<PersistenceSetup>> setup(
+      ActorSystem<?> system, Supplier<Behavior<C>> factory) {
+    CompletableFuture<Optional<PersistenceSetup>> result = new CompletableFuture<>();
     Behavior<C> probe =
         Behaviors.setup(
             context -> {
               try {
-                id.complete(PekkoInternals.persistenceId(Behavior.start(factory.get(), context)));
+                result.complete(PersistenceSetup.of(Behavior.start(factory.get(), context)));
               } catch (RuntimeException e) {
-                id.completeExceptionally(e);
+                result.completeExceptionally(e);
               }
               return Behaviors.stopped();
             });
     var unused = system.systemActorOf(probe, "actormesh-probe-" + UUID.randomUUID(), Props.empty());
-    return id;
+    return result;
   }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node.keyed;
 
+import io.actormesh.runtime.node.events.NodeConsumers;
+import java.util.HashMap;
 import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
 
 import io.actormesh.runtime.events.topic.TopicProtocol;
@@ -91,6 +93,7 @@ public final class KeyedServices {
   private final NodeClients clients;
   private final HostedHealth health;
   private final NodePersistence persistence;
+  private final NodeConsumers consumers;
   private final BiConsumer<Duration, Runnable> timer;
   private final MajorityLease lease;
   private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
@@ -109,6 +112,7 @@ public final class KeyedServices {
       NodeClients clients,
       HostedHealth health,
       NodePersistence persistence,
+      NodeConsumers consumers,
       BiConsumer<Duration, Runnable> timer) {
     this.system = system;
     this.plan = plan;
@@ -117,6 +121,7 @@ public final class KeyedServices {
     this.clients = clients;
     this.health = health;
     this.persistence = persistence;
+    this.consumers = consumers;
     this.timer = timer;
     this.lease = membership.lease();
   }
@@ -161,13 +166,20 @@ public final class KeyedServices {
     services.put(name, service);
     clients.reminders().addSender(serviceClients.client(hosting.contract()), placement, ownership);
     persistence.serveEntities(hosting, serviceClients, ownership);
-    attributes.setPartitionLabels(name, local::labels);
+    attributes.setPartitionLabels(name, () -> labels(name, local));
     watch();
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     return CompletableFuture.runAsync(
             () -> KeyedCompatibilityCheck.check(name, ownership.partitions(), registry.snapshot()),
             blocking)
         .thenCompose(checked -> persistence.prepare())
+        .thenCompose(
+            prepared ->
+                consumers.onServiceStarting(
+                    hosting,
+                    ownership,
+                    persistence.health().database(),
+                    () -> registry.publish(attributes::applyTo)))
         .thenCompose(
             prepared ->
                 host.hostKeyed(hosting.contract(), ownership, factory(hosting, serviceClients)))
@@ -180,6 +192,12 @@ public final class KeyedServices {
               return Done.getInstance();
             },
             blocking);
+  }
+
+  private Map<String, String> labels(String service, LocalPartitions local) {
+    Map<String, String> labels = new HashMap<>(local.labels());
+    labels.putAll(consumers.labels(service));
+    return labels;
   }
 
   private void startSharding(String name, KeyedService service) {

@@ -80,7 +80,7 @@ public final class StateHealth {
   }
 
   /** Returns the database, or an empty value until {@link #start} has opened it. */
-  Optional<StateDatabase> database() {
+  public Optional<StateDatabase> database() {
     return Optional.ofNullable(database);
   }
 

@@ -1,0 +1,120 @@
+package io.actormesh.runtime.node.events;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of {@link io.actormesh.runtime.events.Consumers} that use the database. All methods
+ * block.
+ *
+ * @param stores supplies the store, or empty if this node has no database that supports consumers
+ */
+record ConsumerOperations(
+    Supplier<Optional<ConsumerStore>> stores, Supplier<RegistrySnapshot> registry) {
+
+  List<ConsumerStatus> status() {
+    return stores.get().map(ConsumerStore::consumers).orElse(List.of()).stream()
+        .map(this::status)
+        .toList();
+  }
+
+  private ConsumerStatus status(RegisteredConsumer consumer) {
+    ConsumerBacklog backlog = store().backlog(consumer);
+    ConsumerHosts hosts = hosts(consumer);
+    return new ConsumerStatus(
+        consumer.name(),
+        consumer.source().service(),
+        backlog.events(),
+        backlog.oldest().orElse(null),
+        backlog.failingKeys(),
+        hosts.runningOn(),
+        hosts.missingOn());
+  }
+
+  /** Returns for each registered consumer whether it is active and has no pending event. */
+  Map<String, Boolean> caughtUp() {
+    Map<String, Boolean> result = new HashMap<>();
+    for (RegisteredConsumer each : stores.get().map(ConsumerStore::consumers).orElse(List.of())) {
+      BitSet all = new BitSet();
+      all.set(0, each.source().partitions());
+      result.put(each.name(), each.active() && store().pendingPartitions(each, all).isEmpty());
+    }
+    return result;
+  }
+
+  List<ParkedKey> parked(String name, int limit) {
+    RegisteredConsumer consumer = require(name);
+    return store().failingKeys(consumer, "", limit).stream()
+        .flatMap(key -> key.failure().map(failure -> parked(key, failure)).stream())
+        .toList();
+  }
+
+  private static ParkedKey parked(PendingKey key, DeliveryFailure failure) {
+    return new ParkedKey(
+        key.key(),
+        failure.sequenceNumber(),
+        failure.attempts(),
+        failure.nextAttempt(),
+        failure.error());
+  }
+
+  int retry(String name, @Nullable String key) {
+    RegisteredConsumer consumer = require(name);
+    if (key == null) {
+      return store().retryAll(consumer);
+    }
+    return store().retry(consumer, key) ? 1 : 0;
+  }
+
+  boolean skip(String name, String key, long sequenceNumber) {
+    RegisteredConsumer consumer = require(name);
+    boolean parked =
+        Optional.ofNullable(store().firstPending(consumer, List.of(key)).get(key))
+            .filter(pending -> pending.first() == sequenceNumber)
+            .flatMap(PendingKey::failure)
+            .isPresent();
+    return parked && store().skip(consumer, key, sequenceNumber) > 0;
+  }
+
+  void remove(String name) {
+    List<String> nodes = hosts(require(name)).runningOn();
+    if (!nodes.isEmpty()) {
+      throw new IllegalStateException(
+          "The consumer '"
+              + name
+              + "' still runs on "
+              + String.join(", ", nodes)
+              + ". Remove its declaration from these nodes first");
+    }
+    var unusedRetired = store().retire(name);
+  }
+
+  private ConsumerHosts hosts(RegisteredConsumer consumer) {
+    return ConsumerHosts.of(registry.get(), consumer.source().service(), consumer.name());
+  }
+
+  private RegisteredConsumer require(String name) {
+    return stores
+        .get()
+        .flatMap(store -> store.find(name))
+        .orElseThrow(
+            () -> new IllegalArgumentException("The consumer '" + name + "' is not registered"));
+  }
+
+  private ConsumerStore store() {
+    return stores.get().orElseThrow();
+  }
+}
