@@ -64,6 +64,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private final List<WriteExtension> extensions = WriteExtension.all(context().system());
   private final CommitListeners listeners = CommitListeners.of(context().system());
   private final BatchQueue<Insert> writes;
+  private final EventDeletion deletion;
 
   /**
    * The in-flight writes by persistence ID. A restarted actor must not recover until the write of
@@ -80,6 +81,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   BatchingJournal(Config section) {
     super(section);
+    deletion = new EventDeletion(new SqlTemplate(section.getConfig("tables"), List.of("event_journal")));
     writes =
         new BatchQueue<>(
             rows -> statements.run(connection -> insert(connection, rows)),
@@ -162,6 +164,20 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     writesInFlight.put(id, stored);
     var unused = stored.whenComplete((done, failure) -> writesInFlight.remove(id, stored));
     return PooledStatements.asScala(stored.thenApply(done -> result));
+  }
+
+  @Override
+  public final Future<BoxedUnit> asyncDeleteMessagesTo(String id, long upTo) {
+    if (!listeners.includes(id)) {
+      return super.asyncDeleteMessagesTo(id, upTo);
+    }
+    PooledStatements.Work<BoxedUnit> delete =
+        transaction -> {
+          deletion.deleteUpTo(transaction, id, upTo);
+          return BoxedUnit.UNIT;
+        };
+    return PooledStatements.asScala(
+        statements.run(connection -> Connections.inTransaction(connection, delete)));
   }
 
   @Override

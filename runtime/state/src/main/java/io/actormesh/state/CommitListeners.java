@@ -64,6 +64,11 @@ final class CommitListeners implements Extension {
     return () -> entries.remove(entry);
   }
 
+  /** Returns whether a listener receives the events of a persistence ID. */
+  boolean includes(String persistenceId) {
+    return entries.stream().anyMatch(entry -> isEntity(entry.source, persistenceId));
+  }
+
   /** Throws if an entity of a consumed service has an ID that the triggers would not recognize. */
   void requirePrefix(ActorPath actor, String persistenceId) {
     for (Entry entry : entries) {

@@ -72,7 +72,7 @@ public final class H2JournalTrigger implements Trigger {
   private void retain(Connection connection, Columns at, Object[] row) throws SQLException {
     String id = (String) row[at.persistenceId()];
     long number = (Long) row[at.sequenceNumber()];
-    if (number >= ConsumerCleanUp.lowestNeeded(connection, ConsumerRegistry.all(connection), id)) {
+    if (number >= EventDeletion.lowestNeeded(connection, ConsumerRegistry.all(connection), id)) {
       Object[] retained = row.clone();
       retained[at.deleted()] = true;
       String parameters = String.join(", ", Collections.nCopies(row.length, "?"));

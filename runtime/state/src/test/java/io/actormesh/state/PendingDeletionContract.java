@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ConsumerStore;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
@@ -36,7 +37,32 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
   }
 
   @Test
-  void deletionSparesPendingEventsAndFinishesLater() throws Exception {
+  void deletionByAnyNodeSparesPendingEventsAndFinishesLater() throws Exception {
+    checkDeferredDeletion();
+  }
+
+  @Test
+  void deletionByAConsumingNodeSparesPendingEventsAndFinishesLater() throws Exception {
+    var unused =
+        store.listen(
+            source,
+            new ConsumerStore.Listener() {
+              @Override
+              public void onCommitted(List<StoredEvent> events, boolean contiguous) {}
+
+              @Override
+              public void onErased(String key) {}
+            });
+    checkDeferredDeletion();
+
+    db.persist(source, "b", "one", "two");
+    store.skip(fromNow(), "b", 2);
+    deleteUpTo("b", Long.MAX_VALUE);
+    assertThat(storedEvents("b")).isEqualTo(1);
+    assertThat(db.persist(source, "b", "three")).containsExactly("three");
+  }
+
+  private void checkDeferredDeletion() throws Exception {
     db.persist(source, "a", "one");
     RegisteredConsumer consumer = fromNow();
     db.persist(source, "a", "two", "three", "four", "five");
@@ -53,6 +79,8 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     store.acknowledge(consumer, acknowledgement(db.pending(consumer, "a")));
     // The journal keeps the last deleted event as a marker.
     await().atMost(30, SECONDS).until(() -> !store.cleanUp() && storedEvents("a") == 2);
+    String deferred = "actormesh_deferred_deletion where persistence_id = ";
+    assertThat(Sql.count(db.url, deferred + "'" + source.persistenceId("a") + "'")).isZero();
     assertThat(db.persist(source, "a", "six")).containsExactly("five", "six");
   }
 
