@@ -73,7 +73,11 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public boolean retire(String name) {
-    return run(connection -> tables.exist(connection) && ConsumerRegistry.retire(connection, name));
+    return run(
+        connection ->
+            tables.exist(connection)
+                && ViewRegistry.retire(
+                    connection, settings, name, it -> ConsumerRegistry.retire(it, name)));
   }
 
   @Override

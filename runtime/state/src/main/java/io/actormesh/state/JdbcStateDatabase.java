@@ -5,6 +5,7 @@ import org.apache.pekko.persistence.journal.EventAdapters;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.Persistence;
 import java.util.function.Supplier;
+import io.actormesh.runtime.state.view.ViewStore;
 import java.util.Optional;
 import io.actormesh.runtime.state.ConsumerStore;
 import com.typesafe.config.Config;
@@ -39,6 +40,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final ConsumerErasure consumerErasure;
   private final CommitListeners listeners;
   private final ConsumerStore consumers;
+  private final ViewStore views;
   private final boolean meshJournal;
   private final HikariDataSource pool;
   private final Supplier<EventAdapters> adapters;
@@ -61,6 +63,7 @@ final class JdbcStateDatabase implements StateDatabase {
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
     this.listeners = CommitListeners.of(system.classicSystem());
     this.consumers = new JdbcConsumerStore(system.classicSystem(), database, pool, settings);
+    this.views = new JdbcViewStore(pool, database, settings, tables, journal);
     this.meshJournal = usesMeshJournal(config);
   }
 
@@ -152,6 +155,17 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public ConsumerStore consumers() {
+    requireConsumerSupport();
+    return consumers;
+  }
+
+  @Override
+  public ViewStore views() {
+    requireConsumerSupport();
+    return views;
+  }
+
+  private void requireConsumerSupport() {
     if (!ConsumerSchema.supports(database)) {
       throw new IllegalArgumentException(
           "Event consumers, views and topics require PostgreSQL or H2, but actormesh.state.url is "
@@ -162,7 +176,6 @@ final class JdbcStateDatabase implements StateDatabase {
           "Event consumers, views and topics require the Actormesh journal. Remove the settings"
               + " pekko.persistence.journal.plugin and jdbc-journal.class");
     }
-    return consumers;
   }
 
   @Override

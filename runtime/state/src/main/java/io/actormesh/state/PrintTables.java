@@ -2,7 +2,7 @@ package io.actormesh.state;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.SuppressForbidden;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * A command-line tool that prints the SQL script for creating the state tables. Usage: {@code java
@@ -14,18 +14,43 @@ public final class PrintTables {
 
   /**
    * Prints the script. The first argument is the database type as it appears in JDBC URLs, such as
-   * {@code postgresql}. The optional second argument {@code consumers} selects the additional script
-   * for event consumers, views and topics, which adds triggers to the journal table.
+   * {@code postgresql}. Further arguments select an additional script:
+   *
+   * <ul>
+   *   <li>{@code consumers}: the script for event consumers, views and topics, which adds triggers
+   *       to the journal table
+   *   <li>{@code views} and class names: the tables of the views in the classes' static fields
+   * </ul>
    */
   @SuppressForbidden("a command-line tool that prints its result")
   public static void main(String[] args) {
-    boolean consumers = args.length == 2 && args[1].equals("consumers");
-    Optional<Database> database = args.length == 1 || consumers ? Database.named(args[0]) : Optional.empty();
-    if (database.isEmpty() || (consumers && !ConsumerSchema.supports(database.get()))) {
-      System.err.println(
-          "Usage: PrintTables <database>, where <database> is one of: " + Database.names() + "\n   or: PrintTables <postgresql or h2> consumers");
+    try {
+      System.out.println(script(args));
+    } catch (IllegalArgumentException e) {
+      System.err.println(e.getMessage());
       System.exit(2);
     }
-    System.out.println(consumers ? ConsumerSchema.script(database.orElseThrow(), ConsumerSchema.journal(ConfigFactory.load())) : Schema.all(database.orElseThrow()));
+  }
+
+  static String script(String... args) {
+    Database database = Database.named(args.length == 0 ? "" : args[0]).orElseThrow(PrintTables::usage);
+    if (args.length == 1) {
+      return Schema.all(database);
+    }
+    if (ConsumerSchema.supports(database) && args[1].equals("consumers") && args.length == 2) {
+      return ConsumerSchema.script(database, ConsumerSchema.journal(ConfigFactory.load()));
+    }
+    if (ConsumerSchema.supports(database) && args[1].equals("views") && args.length > 2) {
+      return ViewScripts.of(database, List.of(args).subList(2, args.length));
+    }
+    throw usage();
+  }
+
+  private static IllegalArgumentException usage() {
+    return new IllegalArgumentException(
+        "Usage: PrintTables <database>, where <database> is one of: "
+            + Database.names()
+            + "\n   or: PrintTables <postgresql or h2> consumers"
+            + "\n   or: PrintTables <postgresql or h2> views <class>...");
   }
 }

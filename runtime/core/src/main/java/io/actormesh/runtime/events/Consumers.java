@@ -27,6 +27,15 @@ public interface Consumers {
    */
   CompletionStage<Done> add(ConsumerSettings settings, EventProcessor processor);
 
+  /**
+   * Adds a consumer like {@link #add(ConsumerSettings, EventProcessor)}, which is invalid unless the
+   * source can persist an event of each given type.
+   */
+  default CompletionStage<Done> add(
+      ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
+    return add(settings, processor);
+  }
+
   /** Stops a consumer on this node, if it runs. Its registration and pending events remain. */
   CompletionStage<Done> stop(String consumer);
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import io.actormesh.runtime.state.view.ViewStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -71,5 +72,14 @@ public interface StateDatabase {
    */
   default List<Object> fromJournal(Object event, String adapterManifest) {
     return List.of(event);
+  }
+
+  /**
+   * Returns the store of views, without accessing the database.
+   *
+   * @throws IllegalArgumentException if the database or the journal does not support views
+   */
+  default ViewStore views() {
+    throw new IllegalArgumentException("Views require the Actormesh journal on PostgreSQL or H2");
   }
 }

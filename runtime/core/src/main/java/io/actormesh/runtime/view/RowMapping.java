@@ -108,10 +108,7 @@ record RowMapping<R>(
    *     field
    */
   RowContent encode(R row) {
-    List<@Nullable Object> values = new ArrayList<>(fields.size());
-    for (int i = 0; i < fields.size(); i++) {
-      values.add(fields.get(i).toColumn(shape.value(row, i)));
-    }
+    List<@Nullable Object> values = values(row, table.columns());
     table.indexes().forEach(index -> requireIndexable(index, values));
     byte[] bytes = codec.encode(row);
     if (bytes.length > MAX_ROW_BYTES) {
@@ -122,6 +119,16 @@ record RowMapping<R>(
     // A row that cannot be decoded would fail every query that selects it.
     var unused = codec.decode(bytes);
     return new RowContent(ByteString.fromArrayUnsafe(bytes), values);
+  }
+
+  /** Returns the values that a row has in the given columns. */
+  List<@Nullable Object> values(R row, List<Column> columns) {
+    List<@Nullable Object> values = new ArrayList<>(columns.size());
+    for (Column column : columns) {
+      int position = table.columns().indexOf(column);
+      values.add(fields.get(position).toColumn(shape.value(row, position)));
+    }
+    return values;
   }
 
   R decode(ByteString bytes) {

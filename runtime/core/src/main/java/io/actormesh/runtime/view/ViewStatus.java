@@ -1,11 +1,13 @@
 package io.actormesh.runtime.view;
 
-/** The status of one version of a {@link View}. It is the same on all nodes. */
+/** The status of one version of a {@link View}. Only a ready version answers queries. */
 public enum ViewStatus {
-  /** The table does not contain all earlier events yet, and does not answer queries. */
+  /** No host of the source has declared the version yet, or an operator has retired it. */
+  ABSENT,
+  /** Earlier events are still being applied, or a host of the source does not declare the version. */
   BUILDING,
-  /** The table has been built, follows new events and answers queries. */
+  /** The table has been built and follows new events. */
   READY,
-  /** An operator has retired the version. It is no longer updated and does not answer queries. */
-  RETIRED
+  /** The version is not built, because some keys of the source have deleted their first events. */
+  REFUSED
 }

@@ -68,6 +68,7 @@ final class AdminStart implements AdminPort {
     checks.add("state", node.stateHealth()::notReadyReason);
     checks.addWarningSource("state", node.stateHealth()::warnings);
     checks.addWarningSource("consumers", node.consumers()::warnings);
+    checks.addWarningSource("views", node.views()::warnings);
     checks.addWarningSource("policies", node.controller()::warnings);
     checks.addWarningSource("services", node.health()::warnings);
     checks.addWarningSource("node", node.vitals()::warnings);

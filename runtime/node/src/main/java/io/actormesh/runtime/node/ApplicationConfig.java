@@ -9,6 +9,8 @@ import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.MissingReferenceConf;
 import io.actormesh.runtime.config.StraySettings;
+import io.actormesh.runtime.view.View;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class ApplicationConfig {
   private static final String MARKER_KEY = "actormesh.cluster.protocol-version";
 
   private final TopicDeclarations topics = new TopicDeclarations();
+  private final List<View<?>> views = new ArrayList<>();
   private Config settings = ConfigFactory.empty();
   private @Nullable Config complete;
   private ApplicationSystem system = ApplicationSystem.DEFAULT;
@@ -41,6 +44,14 @@ final class ApplicationConfig {
   /** Returns the application's topics and subscriptions, which contribute default policies. */
   TopicDeclarations topics() {
     return topics;
+  }
+
+  void addView(View<?> view) {
+    views.add(view);
+  }
+
+  List<View<?>> views() {
+    return List.copyOf(views);
   }
 
   void setSystem(ApplicationSystem system) {

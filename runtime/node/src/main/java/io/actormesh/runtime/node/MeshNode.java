@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 import org.jetbrains.annotations.ApiStatus;
 import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.SuppressForbidden;
@@ -62,6 +64,11 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return parts.externals().client(service);
+  }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return parts.views().client(view);
   }
 
   @Override

@@ -42,7 +42,6 @@ public final class MeshNodeBuilder {
   private final List<HttpRoutes> httpRoutes = new ArrayList<>();
   private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
   private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
-  private final List<View<?>> views = new ArrayList<>();
   private final List<DeclaredConsumer> consumers = new ArrayList<>();
   private final ApplicationConfig application = new ApplicationConfig();
   private Map<String, String> environment = System.getenv();
@@ -138,7 +137,7 @@ public final class MeshNodeBuilder {
    */
   @CanIgnoreReturnValue
   public MeshNodeBuilder view(View<?> view) {
-    views.add(Objects.requireNonNull(view, "view"));
+    application.addView(Objects.requireNonNull(view, "view"));
     return this;
   }
 

@@ -1,5 +1,9 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.view.LocalViews;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.call.CallContext;
@@ -26,7 +30,8 @@ public record NodeClients(
     Clients clients,
     Externals externals,
     NodeReminders reminders,
-    Function<String, Entities> entities) {
+    Function<String, Entities> entities,
+    Supplier<LocalViews> views) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify
@@ -70,6 +75,11 @@ public record NodeClients(
       ExternalClient client = node.externals().client(name, service);
       return delivery == null ? client : client.withParent(delivery.parent());
     }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return node.views().get().client(view);
+  }
 
     @Override
     public Entities entities(String name) {

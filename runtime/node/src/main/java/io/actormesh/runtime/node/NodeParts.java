@@ -25,13 +25,16 @@ import io.actormesh.runtime.node.keyed.StateHealth;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -254,6 +257,14 @@ final class NodeParts {
 
   NodeConsumers consumers() {
     return services.consumers();
+  }
+
+  LocalViews views() {
+    return services.views();
+  }
+
+  CompletionStage<Done> startViews() {
+    return services.startViews();
   }
 
   StateHealth stateHealth() {

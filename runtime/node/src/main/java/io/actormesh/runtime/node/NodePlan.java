@@ -22,11 +22,13 @@ import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.Ingress;
+import io.actormesh.runtime.node.events.ViewFindings;
 import io.actormesh.runtime.node.keyed.KeyFindings;
 import io.actormesh.runtime.node.keyed.StoredState;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.OperationDefaults;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.view.View;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the health checks, by service name and check name
  * @param state the persistence configuration of the node's entities
  * @param consumers the declared consumers of the services that this node hosts
+ * @param views the declared views and the versions that they replace
  * @hidden
  */
 @ApiStatus.Internal
@@ -67,6 +70,7 @@ public record NodePlan(
     StoredState state,
     List<DeclaredConsumer> consumers,
     NodeTopics topics,
+    List<View<?>> views,
     RemoteClusterPlan remoteClusters,
     List<Finding> warnings,
     @Nullable OpenTelemetry openTelemetry) {
@@ -156,7 +160,9 @@ public record NodePlan(
             .toList();
     RemoteClusterPlan remoteClusters =
         RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
-    StoredState state = StoredState.of(hostings, readTypes, settings, application, findings);
+    boolean hasViews = !applicationConfig.views().isEmpty();
+    StoredState state = StoredState.of(hostings, readTypes, hasViews, settings, application, findings);
+    List<View<?>> views = ViewFindings.check(applicationConfig.views(), hostings, state, settings, findings);
     List<DeclaredConsumer> consumers =
  ConsumerFindings.check(declaredConsumers, declared, hostings, state, findings);
     findings.throwIfAny();
@@ -172,6 +178,7 @@ public record NodePlan(
         state,
         consumers,
         topics,
+        views,
         remoteClusters,
         findings.warnings(),
         openTelemetry);

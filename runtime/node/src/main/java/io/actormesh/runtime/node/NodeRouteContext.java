@@ -5,6 +5,8 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,11 @@ final class NodeRouteContext implements RouteContext {
   @Override
   public ExternalClient external(String service) {
     return node.externals().client(service);
+  }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return node.views().client(view);
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.node.events.NodeConsumers;
+import io.actormesh.runtime.node.events.NodeViews;
+import io.actormesh.runtime.view.LocalViews;
 import java.time.Duration;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
@@ -45,6 +47,7 @@ final class NodeServices {
   private final KeyedServices keyed;
   private final NodePersistence persistence;
   private final NodeConsumers consumers;
+  private final NodeViews views;
   private final Function<String, Entities> entities;
   private final ServiceHosting hosting;
 
@@ -80,7 +83,7 @@ final class NodeServices {
     this.persistence =
         new NodePersistence(
             node.actors(), plan, network.host(), reminders, node::schedule, state::isLeaving);
-    NodeClients nodeClients = new NodeClients(clients, externals, reminders, entities);
+    NodeClients nodeClients = new NodeClients(clients, externals, reminders, entities, this::views);
     this.consumers =
         started.add(
             "event consumers",
@@ -88,6 +91,18 @@ final class NodeServices {
             new NodeConsumers(
                 node.actors(), plan, nodeClients, network.membership().registry(), delivery(node)),
             all -> all.stopAll(Duration.ZERO));
+    this.views =
+        started.add(
+            "views",
+            StopPhase.CALLER,
+            new NodeViews(
+                node.actors(),
+                plan,
+                persistence,
+                consumers,
+                delivery(node),
+                node.callbacks().executor()),
+            NodeViews::stop);
     this.health =
         started.add(
             "health checks",
@@ -236,6 +251,14 @@ final class NodeServices {
 
   NodeConsumers consumers() {
     return consumers;
+  }
+
+  LocalViews views() {
+    return views.local();
+  }
+
+  CompletionStage<Done> startViews() {
+    return views.start();
   }
 
   StateHealth stateHealth() {

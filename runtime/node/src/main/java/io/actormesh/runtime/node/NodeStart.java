@@ -113,8 +113,10 @@ final class NodeStart {
         // Load the cluster-wide policies before serving any call, because they override the local
         // configuration.
         .thenCompose(joined -> runStep("load the cluster-wide policies", this::syncPolicies))
-        .thenCompose(synced -> runStep("start the hosted services", node.hosting()::hostPlanned))
-        .thenCompose(hosted -> startGuardian())
+        .thenCompose(synced -> runStep("prepare the views", node::startViews))
+        .thenCompose(prepared -> runStep("start the hosted services", node.hosting()::hostPlanned))
+        .thenCompose(hosted -> runStep("wait for new views", node.views()::awaitShortBuilds))
+        .thenCompose(built -> startGuardian())
         // Wait for the first health check results, so that a started node reports the actual health
         // of its services.
         .thenCompose(started -> runStep("run the health checks", node.health()::whenChecked))

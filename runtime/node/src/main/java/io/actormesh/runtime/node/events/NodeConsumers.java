@@ -75,7 +75,7 @@ public final class NodeConsumers implements Consumers {
     this.watch = new ConsumerWatch(consumers, sources::hasStarted);
     this.operations = new ConsumerOperations(() -> store, registry::snapshot);
     for (DeclaredConsumer each : plan.consumers()) {
-      var unused = add(each.settings(), each.type(), each.processor().apply(clients));
+      var unused = add(each.settings(), List.of(each.type()), each.processor().apply(clients));
     }
   }
 
@@ -137,11 +137,12 @@ public final class NodeConsumers implements Consumers {
 
   @Override
   public CompletionStage<Done> add(ConsumerSettings settings, EventProcessor processor) {
-    return add(settings, Object.class, processor);
+    return add(settings, List.of(), processor);
   }
 
-  private synchronized CompletionStage<Done> add(
-      ConsumerSettings settings, Class<?> type, EventProcessor processor) {
+  @Override
+  public synchronized CompletionStage<Done> add(
+      ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
     boolean sourceStarted = sources.hasStarted(settings.service());
     CompletionStage<ConsumedService> source = sources.get(settings.service());
     LocalConsumer consumer = new LocalConsumer(settings, processor, environment, blocking);
@@ -157,7 +158,7 @@ public final class NodeConsumers implements Consumers {
         source
             .thenAcceptAsync(
                 service -> {
-                  service.requireEventsOf(type);
+                  types.forEach(service::requireEventsOf);
                   consumer.start(service);
                 },
                 blocking)

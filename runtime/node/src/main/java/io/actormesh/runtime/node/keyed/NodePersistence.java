@@ -82,7 +82,7 @@ public final class NodePersistence {
    * done only once per node. The returned stage fails if the schema is invalid, but not if the
    * database is unreachable.
    */
-  synchronized CompletionStage<Done> prepare() {
+  public synchronized CompletionStage<Done> prepare() {
     if (prepared == null) {
       prepared =
           plan.state()

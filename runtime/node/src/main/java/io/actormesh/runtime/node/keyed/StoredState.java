@@ -43,10 +43,12 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
    *
    * @param hostings the services that the node hosts
    * @param consumedTypes the event types that the node reads from other services, by service name
+   * @param hasViews whether the node declares a view, which needs the store even without stored types
    */
   public static StoredState of(
       List<Hosting<?>> hostings,
       Map<String, List<Class<?>>> consumedTypes,
+      boolean hasViews,
       NodeSettings settings,
       Config application,
       Findings findings) {
@@ -82,7 +84,7 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
               "this setting is ignored, because " + JOURNAL_PLUGIN_KEY + " is set",
               "Remove one of them. See docs/how-to/migrate-a-journal.md"));
     }
-    if (types.isEmpty() || hasCustomJournal) {
+    if ((types.isEmpty() && !hasViews) || hasCustomJournal) {
       return new StoredState(types, Optional.empty(), writesTypes);
     }
     Optional<StateStore> store = ServiceLoader.load(StateStore.class).findFirst();

@@ -1,0 +1,61 @@
+package io.actormesh.runtime.state.view;
+
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tables of views. All methods block, are thread-safe, and throw {@link
+ * StoreUnavailableException} if the database fails.
+ */
+public interface ViewStore {
+
+  /**
+   * The entry of a view's version in the database.
+   *
+   * @param built whether the table has been marked as built
+   */
+  record Entry(boolean built) {}
+
+  /** Returns the table from which the erasure of a key deletes the key's row. */
+  static DerivedTable derivedTable(ViewTable table) {
+    return new DerivedTable(table.name(), "mesh_key");
+  }
+
+  /**
+   * Creates the entry and, if the settings allow it, the table of a view, unless they exist.
+   *
+   * @throws IllegalArgumentException if the table is missing or unusable, or the entry has another
+   *     definition; the message includes the fix
+   */
+  void create(ViewTable table);
+
+  /**
+   * Returns the entry of a view, or empty if it has not been created or has been removed.
+   *
+   * @throws IllegalArgumentException if the entry has another definition
+   */
+  Optional<Entry> find(ViewTable table);
+
+  /** Marks a table as built, and returns whether it had not been marked before. */
+  boolean markBuilt(ViewTable table);
+
+  /** Returns the stored rows of the given keys, including the rows that a fold has deleted. */
+  List<ViewRow> read(ViewTable table, List<String> keys);
+
+  /** Returns the rows that a scan selects, without the rows that a fold has deleted. */
+  List<ViewRow> scan(ViewTable table, RowQuery query);
+
+  /**
+   * Writes rows in the caller's transaction.
+   *
+   * @throws SQLException if the database fails, or a row no longer has the expected sequence number
+   */
+  void write(Connection transaction, ViewTable table, List<RowChange> changes) throws SQLException;
+
+  /** Returns the highest sequence number of an entity in the journal, or 0 if it has no events. */
+  long lastSequenceNumber(String persistenceId);
+}

@@ -1,0 +1,92 @@
+package io.actormesh.runtime.view;
+
+import io.actormesh.runtime.state.view.RowQuery.Position;
+import io.actormesh.runtime.state.view.ViewRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A version that can answer the queries of a view: the view itself, or a version that it replaces.
+ * The methods that read rows block.
+ *
+ * @param <P> the row type of this version
+ * @param <R> the row type of the queried view
+ */
+record ViewSource<P, R>(
+    RowMapping<P> mapping, ViewState state, Function<? super P, ? extends R> convert) {
+
+  /** Returns the sources of a view, newest first. */
+  static <R> List<ViewSource<?, R>> allOf(View<R> view, Function<View<?>, ViewState> states) {
+    List<ViewSource<?, R>> sources = new ArrayList<>();
+    collect(view, Function.<R>identity(), states, sources);
+    return List.copyOf(sources);
+  }
+
+  private static <P, R> void collect(
+      View<P> view,
+      Function<P, R> convert,
+      Function<View<?>, ViewState> states,
+      List<ViewSource<?, R>> sources) {
+    sources.add(new ViewSource<>(view.mapping(), states.apply(view), convert));
+    View.Predecessor<?, P> predecessor = view.predecessor();
+    if (predecessor != null) {
+      collectPredecessor(predecessor, convert, states, sources);
+    }
+  }
+
+  private static <Q, P, R> void collectPredecessor(
+      View.Predecessor<Q, P> predecessor,
+      Function<P, R> convert,
+      Function<View<?>, ViewState> states,
+      List<ViewSource<?, R>> sources) {
+    Function<Q, R> composed = row -> convert.apply(predecessor.convert().apply(row));
+    collect(predecessor.view(), composed, states, sources);
+  }
+
+  Optional<R> get(String key) {
+    if (!ColumnValues.isStorable(key)) {
+      return Optional.empty();
+    }
+    return state.store().read(mapping.table(), List.of(key)).stream()
+        .findFirst()
+        .flatMap(this::decode)
+        .map(this::converted);
+  }
+
+  ViewPage<R> page(QueryPlan plan, int limit, String cursor) {
+    String view = mapping.table().view();
+    Position after =
+        cursor.isEmpty()
+            ? null
+            : Cursors.decode(view, plan, cursor).orElseThrow(ViewFailures::invalidCursor);
+    if (!plan.satisfiable()) {
+      return new ViewPage<>(List.of(), Optional.empty());
+    }
+    // The additional row shows whether another page follows.
+    List<ViewRow> stored = state.store().scan(mapping.table(), plan.scan(after, limit + 1));
+    List<P> rows = stored.stream().limit(limit).map(row -> decode(row).orElseThrow()).toList();
+    Optional<String> next = Optional.empty();
+    if (stored.size() > limit) {
+      Position last =
+          new Position(
+              mapping.values(rows.get(limit - 1), plan.sortColumns()), stored.get(limit - 1).key());
+      next = Optional.of(Cursors.encode(view, plan, last));
+    }
+    return new ViewPage<>(rows.stream().map(this::converted).toList(), next);
+  }
+
+  private Optional<P> decode(ViewRow row) {
+    return Optional.ofNullable(row.encoded()).map(mapping::decode);
+  }
+
+  private R converted(P row) {
+    R result = convert.apply(row);
+    if (result == null) {
+      throw new IllegalStateException(
+          "The function passed to View.replacing returned null for a row of " + mapping.table());
+    }
+    return result;
+  }
+}

@@ -1,0 +1,157 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.view.RowChange;
+import io.actormesh.runtime.state.view.RowContent;
+import io.actormesh.runtime.state.view.RowQuery;
+import io.actormesh.runtime.state.view.ViewRow;
+import io.actormesh.runtime.state.view.ViewStore;
+import io.actormesh.runtime.state.view.ViewTable;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.apache.pekko.util.ByteString;
+
+/** The {@link ViewStore} for PostgreSQL and H2. This class is thread-safe. */
+final class JdbcViewStore implements ViewStore {
+
+  private static final String LAST_SEQUENCE_NUMBER =
+      "SELECT MAX({sequenceNumber}) FROM {event_journal} WHERE {persistenceId} = ?";
+
+  /** The SQLSTATE of a serialization failure. */
+  private static final String CONFLICT = "40001";
+
+  private final DataSource pool;
+  private final StateSettings settings;
+  private final ViewSchema schema;
+  private final ViewRegistry registry;
+  private final String lastSequenceNumber;
+
+  JdbcViewStore(
+      DataSource pool,
+      Database database,
+      StateSettings settings,
+      Tables tables,
+      SqlTemplate journal) {
+    this.pool = pool;
+    this.settings = settings;
+    this.schema = new ViewSchema(database);
+    this.registry = new ViewRegistry(settings, tables, schema);
+    this.lastSequenceNumber = journal.expand(LAST_SEQUENCE_NUMBER);
+  }
+
+  @Override
+  public void create(ViewTable table) {
+    var unused =
+        run(
+            connection -> {
+              registry.create(connection, table);
+              return true;
+            });
+  }
+
+  @Override
+  public Optional<Entry> find(ViewTable table) {
+    return run(connection -> registry.find(connection, table));
+  }
+
+  @Override
+  public boolean markBuilt(ViewTable table) {
+    return run(connection -> registry.markBuilt(connection, table));
+  }
+
+  @Override
+  public List<ViewRow> read(ViewTable table, List<String> keys) {
+    String sql =
+        "SELECT mesh_key, mesh_sequence_number, mesh_row FROM "
+            + ViewSchema.quote(table.name())
+            + " WHERE mesh_key = ANY (?)";
+    return run(
+        connection ->
+            Jdbc.query(
+                connection,
+                sql,
+                JdbcViewStore::toRow,
+                connection.createArrayOf("varchar", keys.toArray())));
+  }
+
+  @Override
+  public List<ViewRow> scan(ViewTable table, RowQuery query) {
+    ViewScan scan = new ViewScan(schema, table, query);
+    return run(
+        connection ->
+            Jdbc.query(connection, scan.sql(), JdbcViewStore::toRow, scan.parameters().toArray()));
+  }
+
+  private static ViewRow toRow(ResultSet row) throws SQLException {
+    byte[] encoded = row.getBytes(3);
+    return new ViewRow(
+        row.getString(1),
+        row.getLong(2),
+        encoded == null ? null : ByteString.fromArrayUnsafe(encoded));
+  }
+
+  @Override
+  public void write(Connection transaction, ViewTable table, List<RowChange> changes)
+      throws SQLException {
+    // A common order prevents deadlocks between two nodes that write the same keys.
+    List<RowChange> sorted = changes.stream().sorted(Comparator.comparing(RowChange::key)).toList();
+    List<RowChange> updates = sorted.stream().filter(change -> change.expected() > 0).toList();
+    List<RowChange> inserts = sorted.stream().filter(change -> change.expected() == 0).toList();
+    if (!updates.isEmpty()
+        && Arrays.stream(execute(transaction, schema.update(table), table, updates))
+            .anyMatch(count -> count == 0)) {
+      throw new SQLException("A row of " + table + " was changed concurrently", CONFLICT);
+    }
+    if (!inserts.isEmpty()) {
+      // The primary key rejects a row that another node has inserted in the meantime.
+      var unused = execute(transaction, schema.insert(table), table, inserts);
+    }
+  }
+
+  private static int[] execute(
+      Connection transaction, String sql, ViewTable table, List<RowChange> changes)
+      throws SQLException {
+    try (PreparedStatement statement = transaction.prepareStatement(sql)) {
+      for (RowChange change : changes) {
+        RowContent content = change.content();
+        int parameter = 0;
+        for (int i = 0; i < table.columns().size(); i++) {
+          statement.setObject(++parameter, content == null ? null : content.values().get(i));
+        }
+        statement.setBoolean(++parameter, content == null);
+        statement.setLong(++parameter, change.sequenceNumber());
+        statement.setBytes(++parameter, content == null ? null : content.encoded().toArrayUnsafe());
+        statement.setString(++parameter, change.key());
+        if (change.expected() > 0) {
+          statement.setLong(++parameter, change.expected());
+        }
+        statement.addBatch();
+      }
+      return statement.executeBatch();
+    }
+  }
+
+  @Override
+  public long lastSequenceNumber(String persistenceId) {
+    return run(connection ->
+            Jdbc.query(connection, lastSequenceNumber, row -> row.getLong(1), persistenceId))
+        .get(0);
+  }
+
+  private <T> T run(PooledStatements.Work<T> work) {
+    try (Connection connection = pool.getConnection()) {
+      return work.execute(connection);
+    } catch (SQLException e) {
+      throw new StoreUnavailableException(
+          "Failed to access the state database " + settings + ": " + SqlErrors.describe(e), e);
+    }
+  }
+}

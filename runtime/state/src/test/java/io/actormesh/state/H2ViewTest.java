@@ -1,0 +1,30 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.testkit.EachNode;
+import io.actormesh.testkit.MeshCluster;
+import io.actormesh.testkit.MeshTest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.junit.jupiter.api.BeforeAll;
+
+@MeshTest(nodes = 3)
+class H2ViewTest extends ViewContract {
+
+  private static MeshCluster mesh;
+
+  @EachNode
+  static void node(MeshNodeBuilder node, int index) {
+    declare(node, index);
+  }
+
+  @BeforeAll
+  static void keep(MeshCluster started) {
+    mesh = started;
+  }
+
+  @Override
+  MeshCluster mesh() {
+    return mesh;
+  }
+}

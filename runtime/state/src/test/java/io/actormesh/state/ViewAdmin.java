@@ -1,0 +1,52 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.view.View;
+import io.actormesh.testkit.MeshCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.jdbc.db.SlickExtension;
+import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
+
+/** An operator's access to the views of a test mesh: SQL and the admin API. */
+final class ViewAdmin {
+
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  private ViewAdmin() {}
+
+  /** Returns the first column of a query's result. */
+  static List<String> select(MeshCluster mesh, String sql) throws SQLException {
+    ActorSystem system = mesh.nodes().get(0).system().classicSystem();
+    try (Connection connection =
+        ((SlickExtensionImpl) SlickExtension.get(system))
+            .database(system.settings().config().getConfig("jdbc-journal"))
+            .database()
+            .source()
+            .createConnection()) {
+      return Jdbc.query(connection, sql, row -> row.getString(1));
+    }
+  }
+
+  /** Returns the failing keys of a view with their errors. */
+  static String parked(MeshCluster mesh, View<?> view) {
+    return Stages.get(mesh.node(0).consumers().parked(view.table().consumer(), 10)).toString();
+  }
+
+  /** Returns whether the request to retire a version succeeds. */
+  static boolean retire(MeshNode node, View<?> view) {
+    return Stages.succeeds(node.consumers().remove(view.table().consumer()));
+  }
+
+  static String get(MeshNode node, String path) {
+    URI uri = URI.create("http://127.0.0.1:" + node.adminPort() + path);
+    HttpRequest request = HttpRequest.newBuilder(uri).build();
+    return Stages.get(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())).body();
+  }
+}

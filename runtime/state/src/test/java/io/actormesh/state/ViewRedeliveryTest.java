@@ -1,0 +1,239 @@
+package io.actormesh.state;
+
+import static io.actormesh.state.Stages.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventBatch;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.view.ViewStore;
+import io.actormesh.runtime.view.LocalViews;
+import io.actormesh.runtime.view.View;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Deliveries that are repeated, overlap or come late, as they do while a partition moves. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ViewRedeliveryTest {
+
+  @Tag("extended")
+  static class OnPostgresTest extends ViewRedeliveryTest {
+    private PostgresServer server;
+
+    @Override
+    String startDatabase() throws Exception {
+      server = PostgresServer.start();
+      return server.url();
+    }
+
+    @Override
+    void stopDatabase() throws Exception {
+      if (server != null) {
+        server.close();
+      }
+    }
+  }
+
+  record Log(String text) {}
+
+  private static final EventSource SOURCE = new EventSource("item", "item|", 8);
+
+  /** Concatenates the events. The event "-" deletes the row, and "!" fails. */
+  private static final View<Log> VIEW =
+      View.of("logs", 1, Item.CONTRACT, Log.class)
+          .fold(
+              String.class,
+              (row, event) ->
+                  switch (event.value()) {
+                    case "-" -> Optional.empty();
+                    case "!" -> throw new AssertionError("the fold failed");
+                    default -> Optional.of(new Log(row.map(Log::text).orElse("") + event.value()));
+                  });
+
+  private final List<LocalViews> nodes = new ArrayList<>();
+  private final List<EventProcessor> writers = new ArrayList<>();
+  private ConsumerFixture fixture;
+  private RegisteredConsumer consumer;
+
+  String startDatabase() throws Exception {
+    return ConsumerFixture.h2("view-redelivery");
+  }
+
+  void stopDatabase() throws Exception {}
+
+  @BeforeAll
+  void start() throws Exception {
+    fixture = new ConsumerFixture(startDatabase());
+    startNode();
+    startNode();
+    consumer =
+        fixture.register(
+            new ConsumerRegistration(
+                VIEW.table().consumer(),
+                SOURCE,
+                true,
+                Optional.of(ViewStore.derivedTable(VIEW.table()))));
+  }
+
+  /** Starts the views of a node without a delivery engine, so that the test delivers the events. */
+  private void startNode() {
+    Consumers capture =
+        (Consumers)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Consumers.class},
+                (proxy, method, arguments) -> {
+                  writers.add((EventProcessor) arguments[arguments.length - 1]);
+                  return new CompletableFuture<>();
+                });
+    LocalViews node =
+        new LocalViews(
+            List.of(VIEW),
+            service -> true,
+            new LocalViews.Environment(
+                () -> fixture.database,
+                capture,
+                Ticker.system(),
+                InstantSource.system(),
+                (delay, task) -> {},
+                Runnable::run,
+                Runnable::run,
+                1));
+    nodes.add(node);
+    get(node.start());
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    nodes.forEach(LocalViews::close);
+    if (fixture != null) {
+      fixture.close();
+    }
+    stopDatabase();
+  }
+
+  private List<StoredEvent> persist(String key, Object... events) throws Exception {
+    fixture.persist(SOURCE, key, events);
+    return fixture.pending(consumer, key);
+  }
+
+  private CompletionStage<?> deliver(int node, List<StoredEvent> events) {
+    String key = events.get(0).key();
+    return writers
+        .get(node)
+        .process(
+            new EventBatch(
+                consumer.name(),
+                key,
+                SOURCE.persistenceId(key),
+                events.get(0).sequenceNumber(),
+                events.get(events.size() - 1).sequenceNumber(),
+                events.stream()
+                    .map(it -> new Event<>(key, it.sequenceNumber(), it.time(), it.payload().get()))
+                    .toList(),
+                new CallContext("", "", "", Priority.SHEDDABLE, 0, 1, null, null, Baggage.EMPTY),
+                Runnable::run,
+                consumer,
+                ConsumerFixture.acknowledgement(events).get(0)));
+  }
+
+  /** Returns the stored row as {@code text@sequenceNumber}. */
+  private List<String> row(String key) throws SQLException {
+    try (Connection connection = Sql.connect(fixture.url)) {
+      return Jdbc.query(
+          connection,
+          "SELECT text, mesh_sequence_number FROM actormesh_view_logs_v1 WHERE mesh_key = ?",
+          row -> row.getString(1) + "@" + row.getLong(2),
+          key);
+    }
+  }
+
+  @Test
+  void redeliveryChangesNothingEvenAfterTheRowWasDeleted() throws Exception {
+    List<StoredEvent> events = persist("again", "a", "b", "-");
+
+    get(deliver(0, events.subList(0, 2)));
+    get(deliver(1, events.subList(0, 2)));
+    assertThat(row("again")).containsExactly("ab@2");
+
+    get(deliver(0, events));
+    get(deliver(1, events.subList(0, 1)));
+    assertThat(row("again")).containsExactly("null@3");
+  }
+
+  @Test
+  void twoNodesWithOverlappingBatchesApplyEachEventOnce() throws Exception {
+    List<List<StoredEvent>> keys = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      keys.add(persist("race-" + i, "a", "b", "c", "d"));
+    }
+
+    for (int i = 0; i < keys.size(); i++) {
+      List<StoredEvent> events = keys.get(i);
+      List.of(deliver(0, events.subList(0, 1 + i % 4)), deliver(1, events)).forEach(Stages::get);
+
+      assertThat(row("race-" + i)).containsExactly("abcd@4");
+      assertThat(fixture.pending(consumer, "race-" + i)).isEmpty();
+    }
+  }
+
+  @Test
+  void lateDeliveryDoesNotRestoreAnErasedKey() throws Exception {
+    List<StoredEvent> old = persist("erased", "a", "b");
+    fixture.database.erase("item|erased");
+
+    get(deliver(0, old));
+    assertThat(row("erased")).isEmpty();
+
+    List<StoredEvent> reused = persist("erased", "x", "y", "z");
+    get(deliver(0, old));
+    get(deliver(1, reused));
+    assertThat(row("erased")).containsExactly("xyz@3");
+  }
+
+  @Test
+  void eventsAfterASkippedEventAreApplied() throws Exception {
+    List<StoredEvent> events = persist("skipped", "a", "b", "c");
+    fixture.store().skip(consumer, "skipped", 1);
+
+    get(deliver(0, events));
+
+    assertThat(row("skipped")).containsExactly("bc@3");
+  }
+
+  @Test
+  void failingFoldOrRejectedRowFailsOnlyItsKey() throws Exception {
+    Sql.execute(fixture.url, "ALTER TABLE actormesh_view_logs_v1 ADD CHECK (text <> 'rejected')");
+    List<List<StoredEvent>> keys =
+        List.of(persist("k1", "a"), persist("k2", "!"), persist("k3", "rejected"), persist("k4", "b"));
+
+    List<CompletionStage<?>> results = new ArrayList<>();
+    keys.forEach(events -> results.add(deliver(0, events)));
+
+    assertThat(results).map(Stages::succeeds).containsExactly(true, false, false, true);
+    assertThat(row("k4")).containsExactly("b@1");
+    assertThat(fixture.pending(consumer, "k2")).hasSize(1);
+    assertThat(fixture.pending(consumer, "k3")).hasSize(1);
+  }
+}
