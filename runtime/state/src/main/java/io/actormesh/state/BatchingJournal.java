@@ -145,7 +145,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   }
 
   private BoxedUnit serialize(AtomicWrite write, long expectedHighest, List<Insert> rows) {
-    listeners.requirePrefix(context().sender().path(), write.persistenceId());
+    listeners.checkPrefix(context().sender().path(), write.persistenceId());
     long now = clock.millis();
     rows.addAll(
         StoringService.runAs(

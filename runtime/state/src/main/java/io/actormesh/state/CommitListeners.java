@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Locale;
@@ -53,6 +54,7 @@ final class CommitListeners implements Extension {
   }
 
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private final Set<String> reportedServices = ConcurrentHashMap.newKeySet();
 
   static CommitListeners of(ActorSystem system) {
     return ID.get(system);
@@ -69,20 +71,40 @@ final class CommitListeners implements Extension {
     return entries.stream().anyMatch(entry -> isEntity(entry.source, persistenceId));
   }
 
-  /** Throws if an entity of a consumed service has an ID that the triggers would not recognize. */
-  void requirePrefix(ActorPath actor, String persistenceId) {
+  /**
+   * Throws if an entity of a consumed service has an ID that the triggers would not recognize. If
+   * an entity of another service has such an ID, this method only logs an error, because a new
+   * consumer must not stop an unrelated service.
+   */
+  void checkPrefix(ActorPath actor, String persistenceId) {
+    if (entries.isEmpty()) {
+      return;
+    }
+    String service = StoringService.serviceOf(actor);
     for (Entry entry : entries) {
       EventSource source = entry.source;
-      if (!isEntity(source, persistenceId)
-          && StoringService.serviceOf(actor).equals(source.service())) {
+      boolean matches = isEntity(source, persistenceId);
+      if (!matches && service.equals(source.service())) {
         throw new IllegalArgumentException(
             String.format(
                 Locale.ROOT,
                 "The events of %s have consumers, which would not receive the events of the"
                     + " persistence ID '%s' (expected: '%s' followed by the key)",
-                source.service(),
+                service,
                 persistenceId,
                 source.idPrefix()));
+      }
+      if (matches
+          && !service.isEmpty()
+          && !service.equals(source.service())
+          && reportedServices.add(service)) {
+        LOG.error(
+            "The consumers of {} also receive events of {}, whose persistence IDs start with the"
+                + " same prefix '{}'. Use PersistenceId.of(type, key) with a different type for"
+                + " each service.",
+            source.service(),
+            service,
+            source.idPrefix());
       }
     }
   }
