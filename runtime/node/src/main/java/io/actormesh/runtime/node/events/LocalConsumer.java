@@ -157,7 +157,11 @@ final class LocalConsumer {
               + "' is no longer registered in the database, so it receives no events. Remove its"
               + " declaration, or restart the node to register it again.";
       running.close();
-    } else if (current.get().id() != known.id() || problem != null) {
+    } else if (current.get().id() != known.id()
+        || problem != null
+        || current.get().source().partitions() != known.source().partitions()) {
+      // A node with the wrong partition count can register before it is rejected. Registering again
+      // moves the pending events back.
       running.close();
       engine = null;
       registerLater(source, STEP_INTERVAL);
