@@ -131,6 +131,10 @@ final class AdminGuard {
         && segments.subList(0, 3).equals(List.of("mesh", "v1", EntityRoutes.SEGMENT))) {
       return AdminRole.WRITE;
     }
+    if (segments.size() > 2
+        && segments.subList(0, 3).equals(List.of("mesh", "v1", ConsumerRoutes.SEGMENT))) {
+      return ConsumerRoutes.requiredRole(segments.subList(2, segments.size()));
+    }
     boolean readOnly =
         request.method().equals(HttpMethods.GET)
             || request.method().equals(HttpMethods.HEAD)

@@ -9,9 +9,12 @@ import java.util.Optional;
 public enum AdminRole {
   /** Allows viewing nodes, services, calls and policies. */
   READ,
-  /** Allows draining nodes and changing their traffic weights. */
+  /**
+   * Allows draining nodes, changing their traffic weights, and listing and retrying the failing
+   * keys of consumers.
+   */
   OPERATE,
-  /** Allows changing policies and accessing entities. */
+  /** Allows changing policies, accessing entities, skipping events and retiring consumers. */
   WRITE;
 
   boolean includes(AdminRole required) {

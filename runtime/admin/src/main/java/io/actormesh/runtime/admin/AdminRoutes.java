@@ -44,6 +44,11 @@ final class AdminRoutes {
           "/mesh/v1/entities/{name}/passivate",
           "/mesh/v1/entities/{name}/erase",
           "/mesh/v1/entities/{name}/cancel-reminder",
+          "/mesh/v1/consumers",
+          "/mesh/v1/consumers/{name}",
+          "/mesh/v1/consumers/{name}/retry",
+          "/mesh/v1/consumers/{name}/skip",
+          "/mesh/v1/consumers/{name}/retire",
           "/mesh/v1/graph",
           "/mesh/v1/top",
           "/mesh/v1/check",
@@ -65,6 +70,7 @@ final class AdminRoutes {
   private final MeshRoutes mesh;
   private final ChangeRoutes changes;
   private final EntityRoutes entities;
+  private final ConsumerRoutes consumers;
   private final PolicyRoutes policies;
   private final TapRoute tap;
   private final AdminServer.RequestHandler cluster;
@@ -76,6 +82,7 @@ final class AdminRoutes {
       MeshRoutes mesh,
       ChangeRoutes changes,
       EntityRoutes entities,
+      ConsumerRoutes consumers,
       PolicyRoutes policies,
       TapRoute tap,
       AdminServer.RequestHandler cluster,
@@ -87,6 +94,7 @@ final class AdminRoutes {
     this.mesh = mesh;
     this.changes = changes;
     this.entities = entities;
+    this.consumers = consumers;
     this.policies = policies;
     this.executor = executor;
   }
@@ -102,6 +110,9 @@ final class AdminRoutes {
     }
     if (!rest.isEmpty() && rest.get(0).equals(EntityRoutes.SEGMENT)) {
       return entities.handle(request, rest);
+    }
+    if (!rest.isEmpty() && rest.get(0).equals(ConsumerRoutes.SEGMENT)) {
+      return consumers.handle(request, rest);
     }
     if (!rest.isEmpty() && rest.get(0).equals("policies")) {
       return policies.handle(request, rest);

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.memory.ResourceLimits;
@@ -65,6 +66,7 @@ public final class AdminServer {
    * @param drain drains a node
    * @param weight changes the traffic weight of a service on a node
    * @param entities returns the entity operations of a keyed service
+   * @param consumers the event consumers of the mesh
    * @param policies the policies of the mesh
    * @param calls the feed of live calls that {@code /mesh/v1/tap} streams
    * @param history the recent node events and failed calls
@@ -81,6 +83,7 @@ public final class AdminServer {
       NodeDrain drain,
       NodeWeight weight,
       java.util.function.Function<String, Entities> entities,
+      ConsumerAdmin consumers,
       MeshPolicies policies,
       LiveCallFeed calls,
       MeshHistory history,
@@ -201,7 +204,13 @@ public final class AdminServer {
     Supplier<NodeStats> localStats =
         () -> NodeStats.of(sources.node(), sources.metrics(), sources.health().warnings());
     MeshRoutes mesh =
-        new MeshRoutes(sources.mesh(), localStats, sources.peers(), sources.history(), executor);
+        new MeshRoutes(
+            sources.mesh(),
+            localStats,
+            sources.peers(),
+            sources.history(),
+            sources.consumers(),
+            executor);
     ChangeRoutes changes =
         new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor);
     PolicyRoutes policies = new PolicyRoutes(sources.mesh(), sources.policies(), executor);
@@ -213,6 +222,7 @@ public final class AdminServer {
         mesh,
         changes,
         entities,
+        new ConsumerRoutes(sources.consumers(), sources.mesh()::now, executor),
         policies,
         tap,
         sources.cluster(),

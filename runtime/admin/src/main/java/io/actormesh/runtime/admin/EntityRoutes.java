@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.EntityEvent;
 import io.actormesh.runtime.entity.EntityReminder;
-import io.actormesh.runtime.failure.FailureCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -24,8 +22,6 @@ import org.apache.pekko.http.javadsl.model.Query;
 final class EntityRoutes {
 
   static final String SEGMENT = "entities";
-
-  private static final int DEFAULT_LIMIT = 100;
 
   /** The HTTP method of a route and the query parameters that the route accepts. */
   private record Route(String method, List<String> parameters) {}
@@ -65,34 +61,29 @@ final class EntityRoutes {
     }
     return CompletableFuture.completedStage(request)
         .thenCompose(
-            unused -> perform(entities.apply(service), segments.get(2), query(request, route)))
+            unused ->
+                perform(
+                    entities.apply(service),
+                    segments.get(2),
+                    QueryParameters.of(request, route.parameters())))
         .handleAsync(
             (body, failure) ->
-                failure == null ? JsonResponses.json(200, body) : problem(failure, path),
+                failure == null
+                    ? JsonResponses.json(200, body)
+                    : JsonResponses.stateProblem(failure, path),
             executor);
-  }
-
-  private static Query query(HttpRequest request, Route route) {
-    Query query = request.getUri().query();
-    for (String name : query.toMap().keySet()) {
-      if (!route.parameters().contains(name)) {
-        throw new IllegalArgumentException(
-            "Unknown query parameter '" + name + "' (expected: one of " + route.parameters() + ")");
-      }
-    }
-    return query;
   }
 
   private static CompletionStage<Map<String, Object>> perform(
       Entities service, String action, Query query) {
     String key = query.getOrElse("key", "");
-    int limit = (int) Math.min(Integer.MAX_VALUE, parseNumber(query, "limit", DEFAULT_LIMIT));
+    int limit = QueryParameters.limit(query);
     return switch (action) {
       case "keys" ->
           service.keys(query.getOrElse("after", ""), limit).thenApply(keys -> Map.of("keys", keys));
       case "events" ->
           service
-              .events(key, parseNumber(query, "from", 1), limit)
+              .events(key, QueryParameters.number(query, "from", 1), limit)
               .thenApply(
                   events -> Map.of("events", events.stream().map(EntityRoutes::json).toList()));
       case "reminders" ->
@@ -107,14 +98,6 @@ final class EntityRoutes {
               .cancelReminder(key, query.getOrElse("reminder", ""))
               .thenApply(found -> Map.of("key", key, "deleted", found ? 1 : 0));
     };
-  }
-
-  private static long parseNumber(Query query, String name, long defaultValue) {
-    String text = query.getOrElse(name, Long.toString(defaultValue));
-    if (!text.matches("[0-9]{1,18}")) {
-      throw new IllegalArgumentException(name + ": '" + text + "' (expected: a whole number)");
-    }
-    return Long.parseLong(text);
   }
 
   private static Map<String, Object> json(EntityEvent event) {
@@ -140,16 +123,5 @@ final class EntityRoutes {
     json.put("type", reminder.type());
     json.put("readable", reminder.readable());
     return json;
-  }
-
-  private static HttpResponse problem(Throwable failure, String path) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    String detail = cause.getMessage() + ".";
-    return cause instanceof IllegalArgumentException
-        ? JsonResponses.problem(FailureCode.BAD_REQUEST, 400, detail, path)
-        : JsonResponses.problem(FailureCode.STATE_UNAVAILABLE, 503, detail, path);
   }
 }

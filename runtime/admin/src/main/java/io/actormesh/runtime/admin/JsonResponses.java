@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -45,6 +46,21 @@ final class JsonResponses {
     body.put("instance", path);
     body.put("code", code.code());
     return reply(status, PROBLEM, body);
+  }
+
+  /**
+   * Creates the response to a failed operation on stored state: 400 for an {@link
+   * IllegalArgumentException}, and otherwise 503.
+   */
+  static HttpResponse stateProblem(Throwable failure, String path) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    String detail = cause.getMessage() + ".";
+    return cause instanceof IllegalArgumentException
+        ? problem(FailureCode.BAD_REQUEST, 400, detail, path)
+        : problem(FailureCode.STATE_UNAVAILABLE, 503, detail, path);
   }
 
   /** Creates a 405 Method Not Allowed response that names the allowed method. */

@@ -5,6 +5,9 @@ import io.actormesh.runtime.check.MeshCheck;
 import io.actormesh.runtime.check.MeshFinding;
 import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
+import io.actormesh.runtime.events.admin.ConsumerAdmin;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +39,15 @@ final class MeshCheckRun {
 
   private final MeshView mesh;
   private final Supplier<CompletionStage<MeshStats>> sampler;
+  private final ConsumerAdmin consumers;
   private final Executor executor;
 
-  MeshCheckRun(MeshView mesh, Supplier<CompletionStage<MeshStats>> sampler, Executor executor) {
+  MeshCheckRun(
+      MeshView mesh,
+      Supplier<CompletionStage<MeshStats>> sampler,
+      ConsumerAdmin consumers,
+      Executor executor) {
+    this.consumers = consumers;
     this.mesh = mesh;
     this.sampler = sampler;
     this.executor = executor;
@@ -55,10 +64,20 @@ final class MeshCheckRun {
 
   CompletionStage<Result> run() {
     var unused = mesh.probeLinks();
-    return sampler.get().thenCompose(before -> scheduleRound(before, 1));
+    return sampler
+        .get()
+        .thenCompose(before -> scheduleRound(before, 1))
+        .thenCombineAsync(consumers.list(), this::result, executor);
   }
 
-  private CompletionStage<Result> scheduleRound(MeshStats before, int round) {
+  private Result result(MeshSnapshot snapshot, Listing listing) {
+    List<MeshFinding> findings =
+        MeshCheck.of(
+            snapshot.withConsumers(listing.consumers().stream().map(Registered::status).toList()));
+    return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
+  }
+
+  private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {
     Executor delayedExecutor =
         CompletableFuture.delayedExecutor(ROUND_MILLIS, TimeUnit.MILLISECONDS, executor);
     return CompletableFuture.supplyAsync(mesh::now, delayedExecutor)
@@ -70,7 +89,7 @@ final class MeshCheckRun {
                         after -> evaluate(before, after, requestedAt, round), executor));
   }
 
-  private CompletionStage<Result> evaluate(
+  private CompletionStage<MeshSnapshot> evaluate(
       MeshStats before, MeshStats after, Instant requestedAt, int round) {
     boolean connecting = round < MAX_IDLE_ROUNDS && mesh.probeLinks();
     MeshSnapshot snapshot = MeshSnapshots.of(mesh, before, after, requestedAt);
@@ -83,8 +102,7 @@ final class MeshCheckRun {
     // request to that node to time out.
     return (connecting || inconclusive) && round < MAX_ROUNDS && after.missing().isEmpty()
         ? scheduleRound(before, round + 1)
-        : CompletableFuture.completedStage(
-            new Result(snapshot.nodes().size(), snapshot.services().size(), findings));
+        : CompletableFuture.completedStage(snapshot);
   }
 
   private static boolean needsMoreCalls(

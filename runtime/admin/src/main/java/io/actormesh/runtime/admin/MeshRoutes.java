@@ -2,6 +2,7 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.SchemaOperations;
+import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
 import java.util.List;
@@ -38,12 +39,13 @@ final class MeshRoutes {
       Supplier<NodeStats> localStats,
       StatsCollector peers,
       MeshHistory history,
+      ConsumerAdmin consumers,
       Executor executor) {
     this.history = history;
     this.mesh = mesh;
     this.localStats = localStats;
     this.peers = peers;
-    this.meshCheck = new MeshCheckRun(mesh, () -> peers.collect(TIMEOUT), executor);
+    this.meshCheck = new MeshCheckRun(mesh, () -> peers.collect(TIMEOUT), consumers, executor);
     this.executor = executor;
   }
 

@@ -14,6 +14,11 @@ public enum FindingCode {
       "Limits reject more than 1% of a service's calls or of an ingress's requests."),
   FAULTS("CHECK-FAULTS", "A policy injects faults into the calls of a service."),
   SLOW("CHECK-SLOW", "A service is at least five times slower on one node than on the others."),
+  FAILING_KEYS("CHECK-FAILING-KEYS", "A consumer fails to handle an event of at least one key."),
+  BACKLOG("CHECK-BACKLOG", "An event has been pending for a consumer for more than 5 minutes."),
+  CONSUMER_STOPPED(
+      "CHECK-CONSUMER-STOPPED",
+      "A registered consumer does not run on every node that hosts its source."),
   CERTIFICATES("CHECK-CERTIFICATES", "A certificate has expired or will expire soon."),
   VERSIONS("CHECK-VERSIONS", "Nodes run different versions of the application."),
   CLOCKS("CHECK-CLOCKS", "A node's clock is off by more than 1 s."),

@@ -17,6 +17,7 @@ public final class MeshCheck {
           FailingCalls::of,
           InjectedFaults::of,
           SlowNodes::of,
+          StalledConsumers::of,
           ExpiringCertificates::of,
           VersionSkew::of,
           ClockSkew::of,

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.events.ConsumerStatus;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,17 +12,35 @@ import java.util.List;
  * @param nodes all members of the mesh
  * @param services all services that are hosted by at least one member
  * @param ingresses the ingress request counts of the nodes that responded
+ * @param consumers the registered event consumers
  */
 public record MeshSnapshot(
     String observer,
     Instant now,
     List<NodeSnapshot> nodes,
     List<ServiceSnapshot> services,
-    List<IngressCounts> ingresses) {
+    List<IngressCounts> ingresses,
+    List<ConsumerStatus> consumers) {
 
   public MeshSnapshot {
     nodes = List.copyOf(nodes);
     services = List.copyOf(services);
     ingresses = List.copyOf(ingresses);
+    consumers = List.copyOf(consumers);
+  }
+
+  /** Creates a snapshot without consumers. */
+  public MeshSnapshot(
+      String observer,
+      Instant now,
+      List<NodeSnapshot> nodes,
+      List<ServiceSnapshot> services,
+      List<IngressCounts> ingresses) {
+    this(observer, now, nodes, services, ingresses, List.of());
+  }
+
+  /** Returns a copy with the given consumers. */
+  public MeshSnapshot withConsumers(List<ConsumerStatus> registered) {
+    return new MeshSnapshot(observer, now, nodes, services, ingresses, registered);
   }
 }

@@ -336,6 +336,98 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
+  /mesh/v1/consumers:
+    get:
+      summary: List the event consumers with their backlog
+      responses:
+        '200':
+          description: The registered consumers, including views and topic subscriptions.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Consumers'}
+        default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/consumers/{name}:
+    get:
+      summary: Show a consumer and its failing keys
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      - name: after
+        in: query
+        description: The value of next in the previous page.
+        schema: {type: string}
+      - name: limit
+        in: query
+        description: The maximum number of failing keys, from 1 to 500. The default is 100.
+        schema: {type: integer}
+      responses:
+        '200':
+          description: The consumer with one page of its failing keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerDetails'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/retry:
+    post:
+      summary: Retry failing keys without waiting for their backoff
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      - name: key
+        in: query
+        description: The failing key. Either key or all is required.
+        schema: {type: string}
+      - name: all
+        in: query
+        description: Set to true to retry all failing keys.
+        schema: {type: boolean}
+      responses:
+        '200':
+          description: The keys are due for delivery.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerRetry'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/skip:
+    post:
+      summary: Skip the failed event of a key
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      - name: key
+        in: query
+        description: The failing key.
+        schema: {type: string}
+        required: true
+      - name: sequenceNumber
+        in: query
+        description: The sequence number of the failed event. The status is 409 if the key is not failing at this event.
+        schema: {type: integer}
+        required: true
+      responses:
+        '200':
+          description: The event was skipped.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerSkip'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/retire:
+    post:
+      summary: Delete a consumer that no node runs, and discard its backlog
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      responses:
+        '200':
+          description: The consumer was deleted. The status is 409 instead if a node still runs it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerRetirement'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/graph:
     get:
       summary: Get the call graph with call rates and failures
@@ -687,6 +779,12 @@ components:
       required: true
       description: The service's name.
       schema: {type: string}
+    Consumer:
+      name: name
+      in: path
+      required: true
+      description: The consumer's name.
+      schema: {type: string}
     Policy:
       name: name
       in: path
@@ -986,6 +1084,71 @@ components:
         key: {type: string, description: The key.}
         deleted: {type: integer, description: The number of deleted rows.}
       required: [key, deleted]
+    Consumers:
+      type: object
+      properties:
+        consumers:
+          type: array
+          items: {$ref: '#/components/schemas/Consumer'}
+          description: The consumers, ordered by name.
+        missing:
+          type: object
+          additionalProperties: {type: string}
+          description: The nodes that failed to list the consumers in their database, each with the reason.
+      required: [consumers, missing]
+    Consumer:
+      type: object
+      properties:
+        name: {type: string, description: The consumer's name.}
+        service: {type: string, description: The keyed service whose events the consumer receives.}
+        pendingEvents: {type: integer, description: The number of pending events in the whole mesh.}
+        oldestPendingMs: {type: integer, description: 'The age of the oldest pending event in milliseconds, or 0 if there is none.'}
+        failingKeys: {type: integer, description: The number of keys whose first pending event has failed.}
+        runningOn:
+          type: array
+          items: {type: string}
+          description: The nodes that run the consumer.
+        missingOn:
+          type: array
+          items: {type: string}
+          description: The nodes that host the service but do not run the consumer.
+      required: [name, service, pendingEvents, oldestPendingMs, failingKeys, runningOn, missingOn]
+    ConsumerDetails:
+      allOf:
+      - {$ref: '#/components/schemas/Consumer'}
+      - type: object
+        properties:
+          failures:
+            type: array
+            items: {$ref: '#/components/schemas/FailingKey'}
+            description: One page of the failing keys. It can be shorter than the limit if the errors are long.
+          next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
+        required: [failures, next]
+    FailingKey:
+      type: object
+      properties:
+        key: {type: string, description: The key.}
+        sequenceNumber: {type: integer, description: The sequence number of the failed event.}
+        attempts: {type: integer, description: The number of failed deliveries of the event.}
+        nextAttempt: {type: string, format: date-time, description: The time of the next delivery.}
+        error: {type: string, description: The error of the last delivery.}
+      required: [key, sequenceNumber, attempts, nextAttempt, error]
+    ConsumerRetry:
+      type: object
+      properties:
+        retriedKeys: {type: integer, description: The number of failing keys that are retried.}
+      required: [retriedKeys]
+    ConsumerSkip:
+      type: object
+      properties:
+        key: {type: string, description: The key.}
+        sequenceNumber: {type: integer, description: The sequence number of the skipped event.}
+      required: [key, sequenceNumber]
+    ConsumerRetirement:
+      type: object
+      properties:
+        discardedEvents: {type: integer, description: The number of events that were pending when the request arrived.}
+      required: [discardedEvents]
     Mirrored:
       type: object
       properties:

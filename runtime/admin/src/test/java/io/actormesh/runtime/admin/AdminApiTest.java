@@ -84,6 +84,7 @@ class AdminApiTest {
                     address -> CompletableFuture.completedFuture(true),
                     (address, service, weight) -> CompletableFuture.completedFuture(""),
                     service -> new FakeEntities(),
+                    new FakeConsumers(Map.of()),
                     new NoPolicies(),
                     (filter, node) -> Source.empty(),
                     new FakeHistory(),

@@ -37,7 +37,8 @@ class AdminGuardTest {
 
   @BeforeEach
   void setUp() throws IOException {
-    String tokens = "ann write a123456789abcdef\ngrafana read g123456789abcdef";
+    String tokens =
+        "ann write a123456789abcdef\ngrafana read g123456789abcdef\nops operate o123456789abcdef";
     Path file = Files.writeString(folder.resolve("tokens"), tokens);
     AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
     guard = new AdminGuard(access, Runnable::run);
@@ -57,6 +58,29 @@ class AdminGuardTest {
       assertThat(send(HttpRequest.GET(path), "g123456789abcdef")).isEqualTo("403");
       assertThat(send(HttpRequest.GET(path), "a123456789abcdef")).isEqualTo("ann");
     }
+  }
+
+  @Test
+  void consumerRoutesRequireTheirRolesAndAreAudited() throws Exception {
+    String mail = "/mesh/v1/consumers/mail";
+    assertThat(send(HttpRequest.GET("/mesh/v1/consumers"), "g123456789abcdef"))
+        .isEqualTo("grafana");
+    assertThat(auditLog.list).isEmpty();
+    for (HttpRequest request :
+        List.of(HttpRequest.GET(mail), HttpRequest.POST(mail + "/retry?all=true"))) {
+      assertThat(send(request, "g123456789abcdef")).isEqualTo("403");
+      assertThat(send(request, "o123456789abcdef")).isEqualTo("ops");
+    }
+    for (String action : List.of("/retire?dryRun=true", "/skip?key=a%0Ab&sequenceNumber=7")) {
+      assertThat(send(HttpRequest.POST(mail + action), "o123456789abcdef")).isEqualTo("403");
+      assertThat(send(HttpRequest.POST(mail + action), "a123456789abcdef")).isEqualTo("ann");
+    }
+    assertThat(auditLog.list)
+        .hasSize(8)
+        .last()
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .isEqualTo(
+            "who=ann from=10.0.0.9 POST " + mail + "/skip?key=a%0Ab&sequenceNumber=7 status=200");
   }
 
   @Test

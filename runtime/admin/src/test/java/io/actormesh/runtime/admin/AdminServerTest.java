@@ -132,6 +132,7 @@ class AdminServerTest {
             service -> {
               throw new IllegalArgumentException("no entities");
             },
+            new FakeConsumers(Map.of()),
             new NoPolicies(),
             (filter, node) -> Source.single(tapBatch(filter, node)),
             new FakeHistory(),

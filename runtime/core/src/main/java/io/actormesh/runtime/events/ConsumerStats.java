@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.telemetry.DeliveryDelays;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -12,6 +13,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param bufferedBytes the estimated size of those events
  * @param overflows the number of committed events that did not fit into the buffer, and are read
  *     from the database instead
+ * @param delays the time from the write of each delivered event until it was processed
  * @hidden
  */
 @ApiStatus.Internal
@@ -23,4 +25,42 @@ public record ConsumerStats(
     int inFlight,
     int bufferedEvents,
     long bufferedBytes,
-    long overflows) {}
+    long overflows,
+    DeliveryDelays.Snapshot delays) {
+
+  /** Creates statistics without delays. */
+  public ConsumerStats(
+      String name,
+      String service,
+      long delivered,
+      long failures,
+      int inFlight,
+      int bufferedEvents,
+      long bufferedBytes,
+      long overflows) {
+    this(
+        name,
+        service,
+        delivered,
+        failures,
+        inFlight,
+        bufferedEvents,
+        bufferedBytes,
+        overflows,
+        DeliveryDelays.Snapshot.EMPTY);
+  }
+
+  /** Returns a copy with the given delays. */
+  public ConsumerStats withDelays(DeliveryDelays.Snapshot recorded) {
+    return new ConsumerStats(
+        name,
+        service,
+        delivered,
+        failures,
+        inFlight,
+        bufferedEvents,
+        bufferedBytes,
+        overflows,
+        recorded);
+  }
+}

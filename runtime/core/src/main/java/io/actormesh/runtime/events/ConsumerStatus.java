@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param oldestPending the time of the oldest pending event, or null if there is none
  * @param parkedKeys the number of keys whose first pending event has failed
  * @param runningOn the nodes that run the consumer. If there are none, the backlog only grows
- * @param missingOn the nodes that host the source service but do not run the consumer. The events of
- *     their partitions stay pending
+ * @param missingOn the nodes that host the source service but do not run the consumer. The events
+ *     of their partitions stay pending
  * @hidden
  */
 @ApiStatus.Internal
@@ -24,4 +25,12 @@ public record ConsumerStatus(
     @Nullable Instant oldestPending,
     long parkedKeys,
     List<String> runningOn,
-    List<String> missingOn) {}
+    List<String> missingOn) {
+
+  /** Returns the age of the oldest pending event, or zero if there is none. */
+  public Duration oldestPendingAge(Instant now) {
+    return oldestPending == null || oldestPending.isAfter(now)
+        ? Duration.ZERO
+        : Duration.between(oldestPending, now);
+  }
+}

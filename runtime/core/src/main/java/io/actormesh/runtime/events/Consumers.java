@@ -17,9 +17,16 @@ import org.jspecify.annotations.Nullable;
 public interface Consumers {
 
   /**
-   * Registers a consumer in the database, unless it is registered already, and starts delivering the
-   * events of this node's partitions. May be called before or after the source service has started
-   * on this node. If the database is unreachable, the registration is retried in the background.
+   * The instance label that lists the consumers that a host of a service runs, separated by commas.
+   * Every host whose database supports consumers publishes it, even if the list is empty.
+   */
+  String LABEL = "actormesh.consumers";
+
+  /**
+   * Registers a consumer in the database, unless it is registered already, and starts delivering
+   * the events of this node's partitions. May be called before or after the source service has
+   * started on this node. If the database is unreachable, the registration is retried in the
+   * background.
    *
    * @return a stage that completes when the consumer is registered
    * @throws IllegalArgumentException if this node does not host the source service, or already runs
@@ -28,8 +35,8 @@ public interface Consumers {
   CompletionStage<Done> add(ConsumerSettings settings, EventProcessor processor);
 
   /**
-   * Adds a consumer like {@link #add(ConsumerSettings, EventProcessor)}, which is invalid unless the
-   * source can persist an event of each given type.
+   * Adds a consumer like {@link #add(ConsumerSettings, EventProcessor)}, which is invalid unless
+   * the source can persist an event of each given type.
    */
   default CompletionStage<Done> add(
       ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
@@ -54,8 +61,17 @@ public interface Consumers {
    */
   CompletionStage<List<ConsumerStatus>> status();
 
-  /** Returns up to {@code limit} keys whose first pending event has failed. */
-  CompletionStage<List<ParkedKey>> parked(String consumer, int limit);
+  /** Returns the first page of the keys whose first pending event has failed. */
+  default CompletionStage<List<ParkedKey>> parked(String consumer, int limit) {
+    return parked(consumer, "", limit);
+  }
+
+  /**
+   * Returns up to {@code limit} keys whose first pending event has failed, in ascending order.
+   *
+   * @param after the last key of the previous page, or an empty string for the first page
+   */
+  CompletionStage<List<ParkedKey>> parked(String consumer, String after, int limit);
 
   /**
    * Ends the backoff of a parked key, or of all parked keys if the key is null. The node that holds

@@ -67,6 +67,14 @@ public final class MetricSource<T> {
   /** The statistics of persistent actors and their database. */
   public static final MetricSource<StateSnapshot> STATE = new MetricSource<>(StateSnapshot.NONE);
 
+  /** The backlogs of the event consumers that this node reports for the whole mesh. */
+  public static final MetricSource<List<ConsumerBacklogSnapshot>> CONSUMER_BACKLOGS =
+      new MetricSource<>(List.of());
+
+  /** The deliveries of the event consumers that run on this node. */
+  public static final MetricSource<List<ConsumerDeliverySnapshot>> CONSUMER_DELIVERIES =
+      new MetricSource<>(List.of());
+
   private final T defaultValue;
 
   private MetricSource(T defaultValue) {

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.test.ManualTicker;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,12 @@ final class SampleMetrics {
             () ->
                 new StateSnapshot(
                     List.of(persistence.snapshot()), Optional.of(database), Map.of("cart", 2L)));
+    DeliveryDelays delays = new DeliveryDelays();
+    delays.record(3);
+    var deliveries = new ConsumerDeliverySnapshot("mail", "cart", 1, 2, 0, 0, delays.snapshot());
+    var backlog = new ConsumerBacklogSnapshot("mail", "cart", 5, Duration.ofSeconds(9), 1, 2);
+    metrics.sources().register(MetricSource.CONSUMER_DELIVERIES, () -> List.of(deliveries));
+    metrics.sources().register(MetricSource.CONSUMER_BACKLOGS, () -> List.of(backlog));
     return metrics;
   }
 }

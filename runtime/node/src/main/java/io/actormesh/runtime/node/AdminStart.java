@@ -18,6 +18,7 @@ import io.actormesh.runtime.admin.TelemetryCollector;
 import io.actormesh.runtime.admin.WeightOrders;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
+import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
 import io.actormesh.runtime.http.ServerTls;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
@@ -109,6 +110,7 @@ final class AdminStart implements AdminPort {
             DrainOrders.start(node.system(), drain),
             WeightOrders.start(node.system(), node.hosting()::setWeight),
             node::entities,
+            new RoutedConsumerAdmin(node.system(), node.membership().registry()::snapshot),
             node.controller(),
             startTaps(),
             NodeHistory.start(node, startFailureReports()),

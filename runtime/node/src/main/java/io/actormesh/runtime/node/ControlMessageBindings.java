@@ -36,6 +36,7 @@ final class ControlMessageBindings {
           "io.actormesh.runtime.client.quota.QuotaExchange",
           "io.actormesh.runtime.controller.PolicyMessage",
           "io.actormesh.runtime.entity.EntityRequest",
+          "io.actormesh.runtime.events.admin.ConsumerRequest",
           "io.actormesh.runtime.node.keyed.PartitionPlace",
           "io.actormesh.runtime.tap.TapMessage");
 

@@ -1,10 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
-import io.actormesh.runtime.node.events.NodeConsumers;
-import io.actormesh.runtime.node.events.NodeViews;
-import io.actormesh.runtime.view.LocalViews;
-import java.time.Duration;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -12,6 +7,7 @@ import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
+import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.external.ExternalEnvironment;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthThreads;
@@ -19,12 +15,17 @@ import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.host.CallContexts;
 import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.node.events.ConsumerReporting;
+import io.actormesh.runtime.node.events.NodeConsumers;
+import io.actormesh.runtime.node.events.NodeViews;
 import io.actormesh.runtime.node.keyed.KeyedServices;
 import io.actormesh.runtime.node.keyed.NodePersistence;
 import io.actormesh.runtime.node.keyed.NodeReminders;
 import io.actormesh.runtime.node.keyed.StateHealth;
+import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.PooledByteBufAllocator;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -103,6 +104,15 @@ final class NodeServices {
                 delivery(node),
                 node.callbacks().executor()),
             NodeViews::stop);
+    if (plan.state().store().isPresent()) {
+      ConsumerReporting.start(
+          node.actors(),
+          consumers,
+          network.membership().registry(),
+          node.metrics().sources(),
+          NodeSystem.clock(),
+          node::schedule);
+    }
     this.health =
         started.add(
             "health checks",

@@ -7,6 +7,7 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.telemetry.DeliveryDelays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the events of this node's partitions to one consumer, by running the tasks of a {@link
- * DeliveryScheduler} on the consumer's own threads. The scheduler's lock is never held during I/O or
- * application code. Thread-safe.
+ * DeliveryScheduler} on the consumer's own threads. The scheduler's lock is never held during I/O
+ * or application code. Thread-safe.
  */
 public final class DeliveryEngine {
   /** The interval of acknowledgements, and the resolution of timeouts and retries. */
@@ -41,6 +42,7 @@ public final class DeliveryEngine {
   private final FailureLog databaseFailures;
   private final Map<Long, CompletableFuture<@Nullable Void>> outcomes = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> closed = new CompletableFuture<>();
+  private final DeliveryDelays delays = new DeliveryDelays();
   private volatile boolean stopping;
 
   /** Creates an engine for an active registration, without starting it. */
@@ -99,8 +101,9 @@ public final class DeliveryEngine {
   }
 
   public ConsumerStats stats() {
+    DeliveryDelays.Snapshot recorded = delays.snapshot();
     synchronized (scheduler) {
-      return scheduler.stats();
+      return scheduler.stats().withDelays(recorded);
     }
   }
 
@@ -168,6 +171,10 @@ public final class DeliveryEngine {
         outcome.whenComplete(
             (done, failure) -> {
               outcomes.remove(task.id());
+              if (failure == null) {
+                long now = environment.clock().millis();
+                task.events().forEach(event -> delays.record(now - event.time().toEpochMilli()));
+              }
               String error = failure == null ? null : FailureLog.describe(failure);
               update(() -> scheduler.onDelivered(task, error));
               if (failure != null && task.events().size() == 1 && !closed.isDone()) {

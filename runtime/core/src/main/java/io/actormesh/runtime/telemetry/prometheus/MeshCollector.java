@@ -40,6 +40,10 @@ final class MeshCollector implements MultiCollector {
     families.add(HealthFamilies.checks(metrics.sources().read(MetricSource.HEALTH_CHECKS)));
     families.addAll(HealthFamilies.of(metrics.sources().read(MetricSource.VITALS)));
     families.addAll(StateFamilies.of(metrics.sources().read(MetricSource.STATE)));
+    families.addAll(
+        ConsumerFamilies.backlogs(metrics.sources().read(MetricSource.CONSUMER_BACKLOGS)));
+    families.addAll(
+        ConsumerFamilies.deliveries(metrics.sources().read(MetricSource.CONSUMER_DELIVERIES)));
     families.addAll(LinkFamilies.of(metrics.links()));
     families.addAll(LinkFamilies.of(metrics.traffic().snapshot()));
     families.addAll(

@@ -75,13 +75,17 @@ public interface MetricFamily {
     }
 
     public void add(Labels labels, LatencyDistribution distribution, long sumNanos) {
+      addWithSumInSeconds(labels, distribution, sumNanos / 1e9);
+    }
+
+    void addWithSumInSeconds(Labels labels, LatencyDistribution distribution, double sum) {
       ClassicHistogramBuckets buckets =
           ClassicHistogramBuckets.of(BOUNDS_SECONDS, distribution.coarseCounts(BOUNDS_MICROS));
       builder.dataPoint(
           HistogramSnapshot.HistogramDataPointSnapshot.builder()
               .labels(labels)
               .classicHistogramBuckets(buckets)
-              .sum(sumNanos / 1e9)
+              .sum(sum)
               .build());
     }
 

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node.events;
 
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
+import io.actormesh.runtime.events.Consumers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,11 +13,10 @@ import java.util.stream.Stream;
  * names of its consumers in a label of the service's instance.
  */
 record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
-  private static final String LABEL = "actormesh.consumers";
 
   static Map<String, String> labels(Stream<String> consumers) {
     String names = consumers.sorted().collect(Collectors.joining(","));
-    return names.isEmpty() ? Map.of() : Map.of(LABEL, names);
+    return Map.of(Consumers.LABEL, names);
   }
 
   static ConsumerHosts of(RegistrySnapshot registry, String service, String consumer) {
@@ -27,7 +27,7 @@ record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
   }
 
   private static boolean runs(ServiceInstance host, String consumer) {
-    String names = host.instance().labels().getOrDefault(LABEL, "");
+    String names = host.instance().labels().getOrDefault(Consumers.LABEL, "");
     return ("," + names + ",").contains("," + consumer + ",");
   }
 

@@ -1,8 +1,5 @@
 package io.actormesh.runtime.node.events;
 
-import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
@@ -11,14 +8,17 @@ import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of {@link io.actormesh.runtime.events.Consumers} that use the database. All methods
- * block.
+ * The operations of {@link io.actormesh.runtime.events.Consumers} that use the database. All
+ * methods block.
  *
  * @param stores supplies the store, or empty if this node has no database that supports consumers
  */
@@ -55,9 +55,9 @@ record ConsumerOperations(
     return result;
   }
 
-  List<ParkedKey> parked(String name, int limit) {
+  List<ParkedKey> parked(String name, String after, int limit) {
     RegisteredConsumer consumer = require(name);
-    return store().failingKeys(consumer, "", limit).stream()
+    return store().failingKeys(consumer, after, limit).stream()
         .flatMap(key -> key.failure().map(failure -> parked(key, failure)).stream())
         .toList();
   }

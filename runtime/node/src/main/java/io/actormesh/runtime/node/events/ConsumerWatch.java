@@ -27,6 +27,7 @@ final class ConsumerWatch {
   private final Predicate<String> hosts;
   private List<String> suspected = List.of();
   private volatile List<String> warnings = List.of();
+  private volatile boolean anyRegistered;
 
   /**
    * Creates a watch without querying the database.
@@ -44,6 +45,7 @@ final class ConsumerWatch {
     Map<LocalConsumer, RegisteredConsumer> known = new HashMap<>();
     local.values().forEach(each -> each.registration().ifPresent(it -> known.put(each, it)));
     List<RegisteredConsumer> all = store.consumers();
+    anyRegistered = !all.isEmpty();
     known.forEach(
         (consumer, before) ->
             consumer.follow(
@@ -75,9 +77,14 @@ final class ConsumerWatch {
         + "' of "
         + consumer.source().service()
         + " is registered but does not run on this node, so the events of this node's keys stay"
-        + " pending. Deploy the consumer, or run 'meshctl consumers remove "
+        + " pending. Deploy the consumer, or run 'meshctl consumers retire "
         + consumer.name()
         + "' if it is obsolete.";
+  }
+
+  /** Returns whether the last check found a registered consumer. */
+  boolean anyRegistered() {
+    return anyRegistered;
   }
 
   List<String> warnings() {

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.node.events;
 
-import java.util.TreeSet;
-import java.util.Set;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.actormesh.membership.Registry;
@@ -24,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -53,7 +53,9 @@ public final class NodeConsumers implements Consumers {
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
 
-  /** The first registration attempts of the consumers that were added before their source started. */
+  /**
+   * The first registration attempts of the consumers that were added before their source started.
+   */
   private final Map<LocalConsumer, CompletableFuture<?>> starting = new ConcurrentHashMap<>();
 
   private volatile Optional<ConsumerStore> store = Optional.empty();
@@ -186,11 +188,19 @@ public final class NodeConsumers implements Consumers {
 
   /** Returns the registry labels that list this node's consumers of a service. */
   public Map<String, String> labels(String service) {
+    if (store.isEmpty() || !sources.contains(service)) {
+      return Map.of();
+    }
     return ConsumerHosts.labels(
         consumers.values().stream()
             .map(LocalConsumer::settings)
             .filter(settings -> settings.service().equals(service))
             .map(ConsumerSettings::name));
+  }
+
+  /** Returns whether this node runs a consumer or has seen one in the database. */
+  boolean anyKnown() {
+    return !consumers.isEmpty() || watch.anyRegistered();
   }
 
   /** Returns the current problems of the consumers of this node's services. */
@@ -240,13 +250,16 @@ public final class NodeConsumers implements Consumers {
    */
   public Set<String> behind() {
     Set<String> names = new TreeSet<>(consumers.keySet());
-    operations.caughtUp().forEach((name, idle) -> {
-      if (idle) {
-        names.remove(name);
-      } else {
-        names.add(name);
-      }
-    });
+    operations
+        .caughtUp()
+        .forEach(
+            (name, idle) -> {
+              if (idle) {
+                names.remove(name);
+              } else {
+                names.add(name);
+              }
+            });
     return names;
   }
 
@@ -262,8 +275,8 @@ public final class NodeConsumers implements Consumers {
   }
 
   @Override
-  public CompletionStage<List<ParkedKey>> parked(String name, int limit) {
-    return supplyAsync(() -> operations.parked(name, limit), blocking);
+  public CompletionStage<List<ParkedKey>> parked(String name, String after, int limit) {
+    return supplyAsync(() -> operations.parked(name, after, limit), blocking);
   }
 
   @Override

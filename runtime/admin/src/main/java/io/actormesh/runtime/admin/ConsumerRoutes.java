@@ -1,0 +1,188 @@
+package io.actormesh.runtime.admin;
+
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.admin.ConsumerAdmin;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
+import io.actormesh.runtime.failure.FailureCode;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Query;
+
+/** The routes under {@code /mesh/v1/consumers}. */
+final class ConsumerRoutes {
+
+  static final String SEGMENT = "consumers";
+
+  /** A route with its method, its required role and the query parameters that it accepts. */
+  private enum Route {
+    LIST("GET", AdminRole.READ, ""),
+    // Keys and error messages are application data, so the read role does not see them.
+    DETAILS("GET", AdminRole.OPERATE, "after limit"),
+    RETRY("POST", AdminRole.OPERATE, "key all"),
+    SKIP("POST", AdminRole.WRITE, "key sequenceNumber"),
+    RETIRE("POST", AdminRole.WRITE, "");
+
+    private final String method;
+    private final AdminRole role;
+    private final String parameters;
+
+    Route(String method, AdminRole role, String parameters) {
+      this.method = method;
+      this.role = role;
+      this.parameters = parameters;
+    }
+
+    List<String> parameters() {
+      return parameters.isEmpty() ? List.of() : List.of(parameters.split(" "));
+    }
+  }
+
+  private static final Map<String, Route> ACTIONS =
+      Map.of("retry", Route.RETRY, "skip", Route.SKIP, "retire", Route.RETIRE);
+
+  private final ConsumerAdmin consumers;
+  private final InstantSource clock;
+  private final Executor executor;
+
+  ConsumerRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executor) {
+    this.consumers = consumers;
+    this.clock = clock;
+    this.executor = executor;
+  }
+
+  /** Returns the role that a request requires, given the segments after {@code /mesh/v1/}. */
+  static AdminRole requiredRole(List<String> segments) {
+    return route(segments).map(route -> route.role).orElse(AdminRole.READ);
+  }
+
+  private static Optional<Route> route(List<String> segments) {
+    return switch (segments.size()) {
+      case 1 -> Optional.of(Route.LIST);
+      case 2 -> Optional.of(Route.DETAILS);
+      case 3 -> Optional.ofNullable(ACTIONS.get(segments.get(2)));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Handles a request, given the path segments that follow {@code /mesh/v1/}. */
+  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
+    String path = request.getUri().path();
+    Route route = route(segments).orElse(null);
+    if (route == null) {
+      return CompletableFuture.completedStage(AdminRoutes.notFound(path));
+    }
+    if (!request.method().value().equals(route.method)) {
+      return CompletableFuture.completedStage(JsonResponses.methodNotAllowed(route.method, path));
+    }
+    return CompletableFuture.completedStage(request)
+        .thenApply(unused -> QueryParameters.of(request, route.parameters()))
+        .thenCompose(
+            query ->
+                consumers
+                    .list()
+                    .thenComposeAsync(all -> perform(route, segments, query, all, path), executor))
+        .exceptionally(failure -> JsonResponses.stateProblem(failure, path));
+  }
+
+  private CompletionStage<HttpResponse> perform(
+      Route route, List<String> segments, Query query, Listing listing, String path) {
+    Instant now = clock.instant();
+    if (route == Route.LIST) {
+      return CompletableFuture.completedStage(ok(ConsumerJson.list(listing, now)));
+    }
+    String name = segments.get(1);
+    Registered consumer =
+        listing.consumers().stream()
+            .filter(each -> each.status().name().equals(name))
+            .findFirst()
+            .orElse(null);
+    if (consumer == null) {
+      return CompletableFuture.completedStage(unknown(name, listing, path));
+    }
+    return switch (route) {
+      case RETRY -> retry(consumer, query);
+      case SKIP -> skip(consumer, query, path);
+      case RETIRE -> retire(consumer, path);
+      case LIST, DETAILS ->
+          consumers
+              .parked(consumer, query.getOrElse("after", ""), QueryParameters.limit(query))
+              .thenApplyAsync(
+                  page -> ok(ConsumerJson.details(consumer.status(), page, now)), executor);
+    };
+  }
+
+  private CompletionStage<HttpResponse> retry(Registered consumer, Query query) {
+    String key = query.getOrElse("key", "");
+    // An empty variable in a script must not select all keys.
+    if (!query.getOrElse("all", "").equals(key.isEmpty() ? "true" : "")) {
+      throw new IllegalArgumentException("Specify either key=<key> or all=true");
+    }
+    return consumers.retry(consumer, key).thenApply(count -> ok(Map.of("retriedKeys", count)));
+  }
+
+  private CompletionStage<HttpResponse> skip(Registered consumer, Query query, String path) {
+    String key = query.getOrElse("key", "");
+    long number = QueryParameters.number(query, "sequenceNumber");
+    String notFailing =
+        "Nothing was skipped, because key '"
+            + key
+            + "' is not failing at event "
+            + number
+            + ". The event may already have been delivered or skipped.";
+    return consumers
+        .skip(consumer, key, number)
+        .thenApply(
+            skipped ->
+                skipped
+                    ? ok(Map.of("key", key, "sequenceNumber", number))
+                    : conflict(notFailing, path));
+  }
+
+  private CompletionStage<HttpResponse> retire(Registered consumer, String path) {
+    ConsumerStatus status = consumer.status();
+    if (!status.runningOn().isEmpty()) {
+      String detail =
+          "Consumer "
+              + status.name()
+              + " is still running on "
+              + String.join(", ", status.runningOn())
+              + ". Deploy a release without it, and then retire it.";
+      return CompletableFuture.completedStage(conflict(detail, path));
+    }
+    return consumers
+        .retire(consumer)
+        .thenApply(done -> ok(Map.of("discardedEvents", status.pendingEvents())));
+  }
+
+  private static HttpResponse unknown(String name, Listing listing, String path) {
+    if (!listing.missing().isEmpty()) {
+      String detail = "Failed to look up consumer '" + name + "': " + listing.missing() + ".";
+      return JsonResponses.problem(FailureCode.STATE_UNAVAILABLE, 503, detail, path);
+    }
+    List<String> known = listing.consumers().stream().map(each -> each.status().name()).toList();
+    String detail =
+        "Unknown consumer '"
+            + name
+            + "'"
+            + NameSuggestion.hint(name, known)
+            + "; /mesh/v1/consumers lists the registered consumers.";
+    return JsonResponses.problem(FailureCode.NOT_FOUND, 404, detail, path);
+  }
+
+  private static HttpResponse conflict(String detail, String path) {
+    return JsonResponses.problem(FailureCode.BAD_REQUEST, 409, detail, path);
+  }
+
+  private static HttpResponse ok(Object body) {
+    return JsonResponses.json(200, body);
+  }
+}

@@ -1,0 +1,102 @@
+package io.actormesh.runtime.check;
+
+import io.actormesh.runtime.events.ConsumerStatus;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** Finds event consumers that have failing keys, have an old backlog or do not run. */
+final class StalledConsumers {
+
+  private static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+  private StalledConsumers() {}
+
+  static Stream<MeshFinding> of(MeshSnapshot snapshot) {
+    return snapshot.consumers().stream()
+        .flatMap(consumer -> of(consumer, consumer.oldestPendingAge(snapshot.now())));
+  }
+
+  private static Stream<MeshFinding> of(ConsumerStatus consumer, Duration age) {
+    if (consumer.runningOn().isEmpty()) {
+      return Stream.of(notRunning(consumer));
+    }
+    boolean old = age.compareTo(MAX_AGE) > 0;
+    Stream.Builder<MeshFinding> findings = Stream.builder();
+    if (consumer.parkedKeys() > 0) {
+      findings.add(failingKeys(consumer));
+    }
+    if (old) {
+      findings.add(oldBacklog(consumer, age));
+    }
+    if (!consumer.missingOn().isEmpty()) {
+      // This is normal while a rolling update adds or removes the consumer.
+      findings.add(partlyRunning(consumer, old ? Severity.WARNING : Severity.INFO));
+    }
+    return findings.build();
+  }
+
+  private static MeshFinding notRunning(ConsumerStatus consumer) {
+    return new MeshFinding(
+        FindingCode.CONSUMER_STOPPED,
+        Severity.WARNING,
+        about(consumer),
+        "The consumer is registered, but no node runs it. Each new event of "
+            + consumer.service()
+            + " adds to its backlog of "
+            + count(consumer.pendingEvents(), "event")
+            + ".",
+        "Deploy a release that declares the consumer. If it is no longer needed, run: meshctl"
+            + " consumers retire "
+            + consumer.name());
+  }
+
+  private static MeshFinding partlyRunning(ConsumerStatus consumer, Severity severity) {
+    return new MeshFinding(
+        FindingCode.CONSUMER_STOPPED,
+        severity,
+        about(consumer),
+        "The consumer does not run on "
+            + String.join(", ", consumer.missingOn())
+            + ", so the events of the keys there stay pending.",
+        "Declare the consumer on every node that hosts " + consumer.service() + ".");
+  }
+
+  private static MeshFinding failingKeys(ConsumerStatus consumer) {
+    return new MeshFinding(
+        FindingCode.FAILING_KEYS,
+        Severity.WARNING,
+        about(consumer),
+        "Delivery is failing for "
+            + count(consumer.parkedKeys(), "key")
+            + " of "
+            + consumer.service()
+            + ". The later events of a failing key wait.",
+        "Fix the cause, or skip the event. To list the keys and their errors, run: meshctl"
+            + " consumers show "
+            + consumer.name());
+  }
+
+  private static MeshFinding oldBacklog(ConsumerStatus consumer, Duration age) {
+    return new MeshFinding(
+        FindingCode.BACKLOG,
+        Severity.WARNING,
+        about(consumer),
+        "The backlog is "
+            + count(consumer.pendingEvents(), "event")
+            + ", and the oldest has been pending for "
+            + age.toMinutes()
+            + " minutes.",
+        consumer.parkedKeys() > 0
+            ? "Resolve the failing keys first."
+            : "If the backlog is not shrinking, speed up the handler or raise the consumer's"
+                + " concurrency.");
+  }
+
+  private static String about(ConsumerStatus consumer) {
+    return "consumer " + consumer.name();
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+}

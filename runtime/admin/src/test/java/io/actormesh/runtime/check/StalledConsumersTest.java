@@ -1,0 +1,59 @@
+package io.actormesh.runtime.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.events.ConsumerStatus;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StalledConsumersTest {
+
+  private static final Instant NOW = Instant.parse("2030-01-01T12:00:00Z");
+  private static final List<String> A = List.of("a");
+  private static final List<String> NONE = List.of();
+
+  @Test
+  void recentBacklogIsNoFinding() {
+    assertThat(check(300, 0, A, NONE)).isEmpty();
+  }
+
+  @Test
+  void failingKeysAndOldBacklogAreWarnings() {
+    assertThat(check(1, 2, A, NONE))
+        .singleElement()
+        .asString()
+        .contains("WARNING", "FAILING_KEYS", "2 keys of orders", "meshctl consumers show mail");
+    assertThat(check(600, 0, A, NONE))
+        .singleElement()
+        .asString()
+        .contains("WARNING", "BACKLOG", "40 events", "10 minutes");
+  }
+
+  @Test
+  void consumerThatNoNodeRunsHasOneFinding() {
+    assertThat(check(600, 2, NONE, A))
+        .singleElement()
+        .asString()
+        .contains("WARNING", "CONSUMER_STOPPED", "meshctl consumers retire mail");
+  }
+
+  @Test
+  void rollingUpdateBecomesAWarningWhenTheBacklogIsOld() {
+    assertThat(check(10, 0, A, List.of("b")))
+        .extracting(MeshFinding::severity)
+        .containsExactly(Severity.INFO);
+    assertThat(check(600, 0, A, List.of("b")))
+        .extracting(MeshFinding::severity)
+        .containsExactly(Severity.WARNING, Severity.WARNING);
+  }
+
+  private static List<MeshFinding> check(
+      int ageSeconds, int failingKeys, List<String> runningOn, List<String> missingOn) {
+    var consumer =
+        new ConsumerStatus(
+            "mail", "orders", 40, NOW.minusSeconds(ageSeconds), failingKeys, runningOn, missingOn);
+    return MeshCheck.of(
+        new MeshSnapshot("a", NOW, List.of(), List.of(), List.of(), List.of(consumer)));
+  }
+}

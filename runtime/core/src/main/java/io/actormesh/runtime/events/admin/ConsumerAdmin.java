@@ -1,0 +1,76 @@
+package io.actormesh.runtime.events.admin;
+
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.ParkedKey;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/**
+ * The operator's view of all consumers of a mesh. It works on any node, including one without a
+ * database. Thread-safe.
+ *
+ * <p>A returned stage fails with {@link IllegalArgumentException} if the request is invalid, and
+ * with {@link IllegalStateException} if a node or the database is unavailable. All methods are safe
+ * to retry.
+ */
+public interface ConsumerAdmin {
+
+  /** The maximum page size. */
+  int MAX_LIMIT = 500;
+
+  /**
+   * A registered consumer.
+   *
+   * @param address the cluster address of a node whose database contains the consumer
+   */
+  record Registered(ConsumerStatus status, String address) {}
+
+  /**
+   * The registered consumers of a mesh.
+   *
+   * @param consumers the consumers, ordered by name
+   * @param missing the nodes that failed to list the consumers in their database, each with the
+   *     reason
+   */
+  record Listing(List<Registered> consumers, Map<String, String> missing) {
+
+    /** The listing of a mesh without consumers. */
+    public static final Listing EMPTY = new Listing(List.of(), Map.of());
+  }
+
+  /**
+   * A page of parked keys. It can be shorter than the limit if the errors are long.
+   *
+   * @param next the value of {@code after} for the next page, or an empty string on the last page
+   */
+  record Page(List<ParkedKey> keys, String next) {}
+
+  /** Lists the consumers. The stage completes normally even if a node or a database fails. */
+  CompletionStage<Listing> list();
+
+  /**
+   * Returns a page of the keys whose first pending event has failed.
+   *
+   * @param after the {@link Page#next} of the previous page, or an empty string for the first page
+   * @param limit the page size, from 1 to {@link #MAX_LIMIT}
+   */
+  CompletionStage<Page> parked(Registered consumer, String after, int limit);
+
+  /**
+   * Ends the backoff of a parked key, and returns the number of affected keys.
+   *
+   * @param key a key, or an empty string for all parked keys
+   */
+  CompletionStage<Integer> retry(Registered consumer, String key);
+
+  /**
+   * Acknowledges an event without delivering it. Returns false if the key is not parked at that
+   * event.
+   */
+  CompletionStage<Boolean> skip(Registered consumer, String key, long sequenceNumber);
+
+  /** Deletes the registration and the pending events of a consumer that no node runs. */
+  CompletionStage<Done> retire(Registered consumer);
+}

@@ -1,0 +1,107 @@
+package io.actormesh.runtime.events.admin;
+
+import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
+import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/** The actor that serves {@link ConsumerRequest}s from this node's database. */
+public final class ConsumerServer {
+
+  /** The name of the server's actor, which is the same on every node. */
+  static final String NAME = "actormesh-consumer-admin";
+
+  /**
+   * The maximum total length of the keys and errors of a page. At three bytes per character, a
+   * reply stays well below Artery's frame size of 256 KiB.
+   */
+  private static final int MAX_PAGE_CHARS = 50_000;
+
+  private final Consumers consumers;
+
+  /** The latest query for the list of consumers. Only the actor accesses this field. */
+  private @Nullable CompletableFuture<Reply> listing;
+
+  private ConsumerServer(Consumers consumers) {
+    this.consumers = consumers;
+  }
+
+  /** Starts the server. An actor system can have only one. */
+  public static void start(ActorSystem<?> system, Consumers consumers) {
+    ConsumerServer server = new ConsumerServer(consumers);
+    Behavior<ConsumerRequest> behavior =
+        Behaviors.receive(ConsumerRequest.class).onAnyMessage(server::onRequest).build();
+    var unused =
+        system.systemActorOf(
+            behavior, NAME, DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+  }
+
+  private Behavior<ConsumerRequest> onRequest(ConsumerRequest request) {
+    var unused =
+        CompletableFuture.completedStage(request)
+            .thenCompose(this::serve)
+            .exceptionally(ConsumerServer::failure)
+            .thenAccept(request.replyTo()::tell);
+    return Behaviors.same();
+  }
+
+  private CompletionStage<Reply> serve(ConsumerRequest request) {
+    String name = request.consumer();
+    String key = request.key();
+    return switch (request.action()) {
+      case LIST -> list();
+      case PARKED -> {
+        int limit = (int) request.number();
+        // The additional key reveals whether there is a next page.
+        yield consumers.parked(name, key, limit + 1).thenApply(keys -> page(keys, limit));
+      }
+      case RETRY -> consumers.retry(name, key.isEmpty() ? null : key).thenApply(Reply::ofCount);
+      case SKIP ->
+          consumers
+              .skip(name, key, request.number())
+              .thenApply(skipped -> Reply.ofCount(skipped ? 1 : 0));
+      case RETIRE -> consumers.remove(name).thenApply(done -> Reply.ofCount(0));
+    };
+  }
+
+  /**
+   * Shares a running query among concurrent requests, so that polling dashboards occupy at most one
+   * connection while the database is slow.
+   */
+  private CompletionStage<Reply> list() {
+    if (listing == null || listing.isDone()) {
+      listing = consumers.status().thenApply(Reply::ofConsumers).toCompletableFuture();
+    }
+    return listing;
+  }
+
+  static Reply page(List<ParkedKey> keys, int limit) {
+    int size = 0;
+    int chars = 0;
+    while (size < Math.min(limit, keys.size()) && chars < MAX_PAGE_CHARS) {
+      chars += keys.get(size).key().length() + keys.get(size).error().length();
+      size++;
+    }
+    String next = size < keys.size() ? keys.get(size - 1).key() : "";
+    return Reply.ofKeys(List.copyOf(keys.subList(0, size)), next);
+  }
+
+  private static Reply failure(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    Status status = cause instanceof IllegalArgumentException ? Status.INVALID : Status.FAILED;
+    return Reply.failure(
+        status, cause.getMessage() == null ? cause.toString() : cause.getMessage());
+  }
+}

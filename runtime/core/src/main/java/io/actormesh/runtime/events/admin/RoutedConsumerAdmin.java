@@ -1,0 +1,141 @@
+package io.actormesh.runtime.events.admin;
+
+import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.admin.ConsumerRequest.Action;
+import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
+import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Sends each operation to a node that has the consumer's database. Services can use different
+ * databases, so listing queries the {@linkplain Reporters reporter} of every service.
+ */
+public final class RoutedConsumerAdmin implements ConsumerAdmin {
+
+  /** The timeout for listing. It is shorter than the request timeout of the dashboard. */
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The timeout of other requests. It is long enough for a database statement to time out. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  private final PeerActors<ConsumerRequest> servers;
+  private final Supplier<RegistrySnapshot> registry;
+
+  public RoutedConsumerAdmin(ActorSystem<?> system, Supplier<RegistrySnapshot> registry) {
+    this.servers = new PeerActors<>(system, ConsumerServer.NAME);
+    this.registry = registry;
+  }
+
+  @Override
+  public CompletionStage<Listing> list() {
+    Map<NodeEntry, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
+    for (NodeEntry reporter : Reporters.byService(registry.get()).values()) {
+      var unused =
+          replies.computeIfAbsent(
+              reporter,
+              node -> ask(node.id().address(), Action.LIST, "", "", 0).toCompletableFuture());
+    }
+    return CompletableFuture.allOf(replies.values().toArray(CompletableFuture[]::new))
+        .thenApply(all -> merge(replies));
+  }
+
+  private static Listing merge(Map<NodeEntry, CompletableFuture<Reply>> replies) {
+    Map<String, Registered> consumers = new HashMap<>();
+    Map<String, String> missing = new TreeMap<>();
+    replies.forEach(
+        (node, completed) -> {
+          Reply reply = completed.getNow(Reply.ofCount(0));
+          if (reply.status() != Status.OK) {
+            missing.put(node.node().name(), reply.problem());
+          }
+          for (ConsumerStatus status : reply.consumers()) {
+            // A host of the source is certain to use the database that receives the events.
+            if (node.services().containsKey(status.service())
+                || !consumers.containsKey(status.name())) {
+              consumers.put(status.name(), new Registered(status, node.id().address()));
+            }
+          }
+        });
+    List<Registered> sorted =
+        consumers.values().stream()
+            .sorted(Comparator.comparing(each -> each.status().name()))
+            .toList();
+    return new Listing(sorted, missing);
+  }
+
+  @Override
+  public CompletionStage<Page> parked(Registered consumer, String after, int limit) {
+    Optional<String> problem =
+        limit < 1 || limit > MAX_LIMIT
+            ? Optional.of("limit: " + limit + " (expected: 1 to " + MAX_LIMIT + ")")
+            : validateUnlessEmpty("after", after);
+    return send(problem, consumer, Action.PARKED, after, limit)
+        .thenApply(reply -> new Page(reply.keys(), reply.next()));
+  }
+
+  @Override
+  public CompletionStage<Integer> retry(Registered consumer, String key) {
+    return send(validateUnlessEmpty("key", key), consumer, Action.RETRY, key, 0)
+        .thenApply(Reply::count);
+  }
+
+  @Override
+  public CompletionStage<Boolean> skip(Registered consumer, String key, long sequenceNumber) {
+    return send(HeldPartitions.validateKey("key", key), consumer, Action.SKIP, key, sequenceNumber)
+        .thenApply(reply -> reply.count() > 0);
+  }
+
+  @Override
+  public CompletionStage<Done> retire(Registered consumer) {
+    return send(Optional.empty(), consumer, Action.RETIRE, "", 0)
+        .thenApply(reply -> Done.getInstance());
+  }
+
+  private static Optional<String> validateUnlessEmpty(String name, String key) {
+    return key.isEmpty() ? Optional.empty() : HeldPartitions.validateKey(name, key);
+  }
+
+  private CompletionStage<Reply> send(
+      Optional<String> problem, Registered consumer, Action action, String key, long number) {
+    return problem.isPresent()
+        ? CompletableFuture.failedStage(new IllegalArgumentException(problem.get()))
+        : ask(consumer.address(), action, consumer.status().name(), key, number)
+            .thenApply(RoutedConsumerAdmin::orThrow);
+  }
+
+  private CompletionStage<Reply> ask(
+      String address, Action action, String consumer, String key, long number) {
+    Duration timeout = action == Action.LIST ? LIST_TIMEOUT : TIMEOUT;
+    String noReply =
+        "The node at " + address + " did not reply within " + timeout.toSeconds() + " s";
+    return servers
+        .at(address)
+        .<Reply>ask(replyTo -> new ConsumerRequest(action, consumer, key, number, replyTo), timeout)
+        .exceptionally(failure -> Reply.failure(Status.FAILED, noReply));
+  }
+
+  private static Reply orThrow(Reply reply) {
+    return switch (reply.status()) {
+      case OK -> reply;
+      case INVALID -> throw new IllegalArgumentException(reply.problem());
+      case FAILED ->
+          throw new IllegalStateException(reply.problem() + ". The request can be retried");
+    };
+  }
+}
