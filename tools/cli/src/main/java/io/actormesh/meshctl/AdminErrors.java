@@ -27,6 +27,11 @@ final class AdminErrors {
       "\nThe port accepts connections but did not respond to plain HTTP. In production, admin ports"
           + " use HTTPS; try --address https://";
 
+  private static final String OLDER_NODE_HINT =
+      "\n"
+          + "The node may run a release that lacks this command. Specify an updated node with"
+          + " --address.";
+
   private AdminErrors() {}
 
   /**
@@ -85,7 +90,8 @@ final class AdminErrors {
     }
     String hint =
         switch (status) {
-          case 404 -> notFoundHint(code);
+          case 404 -> detail.startsWith("Path not found") ? OLDER_NODE_HINT : notFoundHint(code);
+          case 405 -> OLDER_NODE_HINT;
           case 401, 403 ->
               "\nProvide a token with --token, $MESHCTL_TOKEN or 'token' in the config file.";
           case 412 -> "\nRun 'meshctl policies history' to see what has changed, then try again.";

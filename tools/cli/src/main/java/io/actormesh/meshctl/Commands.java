@@ -13,6 +13,7 @@ final class Commands {
         .addSubcommand(new EndpointsCommand(context))
         .addSubcommand(new KeysCommand(context))
         .addSubcommand(new EntitiesCommand(context))
+        .addSubcommand(new ConsumersCommand(context))
         .addSubcommand(new GraphCommand(context))
         .addSubcommand(new TopCommand(context))
         .addSubcommand(new TapCommand(context))

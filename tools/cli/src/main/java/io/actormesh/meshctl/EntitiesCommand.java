@@ -1,5 +1,7 @@
 package io.actormesh.meshctl;
 
+import static io.actormesh.meshctl.TextFormats.printable;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -144,14 +146,6 @@ final class EntitiesCommand {
               + (reminder.path("readable").asBoolean() ? "" : " (unknown type)"));
     }
     context.println(table);
-  }
-
-  /**
-   * Replaces control characters. Keys are supplied by clients, so they could otherwise inject
-   * escape sequences into the terminal.
-   */
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cc}", "?");
   }
 
   private static AdminRequest request(String method, String service, String action) {

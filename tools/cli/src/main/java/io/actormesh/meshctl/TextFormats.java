@@ -107,6 +107,14 @@ final class TextFormats {
     return seconds < 172_800 ? seconds / 3600 + " h" : seconds / 86_400 + " d";
   }
 
+  /**
+   * Replaces control characters. Keys and error messages contain text from clients, which could
+   * otherwise inject escape sequences into the terminal.
+   */
+  static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", "?");
+  }
+
   static List<String> list(JsonNode array) {
     List<String> texts = new ArrayList<>();
     array.forEach(each -> texts.add(each.asText()));
