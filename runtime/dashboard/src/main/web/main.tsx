@@ -2,6 +2,8 @@ import "./app.css";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Check } from "./check";
+import { Consumer } from "./consumer";
+import { Consumers } from "./consumers";
 import { Failures } from "./failures";
 import { duration } from "./format";
 import { type Live, useLive } from "./live";
@@ -17,6 +19,7 @@ const PAGES = [
   { path: "", name: "Overview" },
   { path: "nodes", name: "Nodes" },
   { path: "failures", name: "Failures" },
+  { path: "consumers", name: "Consumers" },
   { path: "check", name: "Check" },
 ];
 
@@ -95,6 +98,8 @@ function Page(props: { route: string[]; nodes: ReturnType<typeof nodeStatuses>; 
       return <Nodes nodes={props.nodes} events={props.events} />;
     case "failures":
       return <Failures />;
+    case "consumers":
+      return name ? <Consumer key={name} name={name} /> : <Consumers />;
     case "check":
       return <Check />;
     default:

@@ -223,3 +223,33 @@ export interface Failure {
   candidates: string[];
   alike: number;
 }
+
+export interface Consumer {
+  name: string;
+  service: string;
+  pendingEvents: number;
+  oldestPendingMs: number;
+  failingKeys: number;
+  runningOn: string[];
+  missingOn: string[];
+}
+
+export interface Consumers {
+  consumers: Consumer[];
+  /** The nodes that failed to list their consumers, each with the reason. */
+  missing: Record<string, string>;
+}
+
+export interface FailingKey {
+  key: string;
+  sequenceNumber: number;
+  attempts: number;
+  nextAttempt: string;
+  error: string;
+}
+
+export interface ConsumerDetails extends Consumer {
+  failures: FailingKey[];
+  /** The cursor of the next page, or an empty string on the last page. */
+  next: string;
+}

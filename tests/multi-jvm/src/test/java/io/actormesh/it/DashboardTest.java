@@ -46,6 +46,7 @@ class DashboardTest {
           "#/services/pricing", "pricing",
           "#/nodes", "Nodes",
           "#/failures", "Failures",
+          "#/consumers", "Consumers",
           "#/check", "Check");
 
   private static final String NAME = "dashboard-test-" + ProcessHandle.current().pid();
