@@ -4,9 +4,9 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The rules that decide whether a call is sent again after a failed attempt. A call that may have
- * started is sent again only if its operation is idempotent. If the failed attempt put load on an
- * endpoint, the next attempt is a retry and is charged to the {@link RetryBudget}. Otherwise, the
- * call is rerouted without using the budget.
+ * started is sent again only if its operation is idempotent or deduplicated. If the failed attempt
+ * put load on an endpoint, the next attempt is a retry and is charged to the {@link RetryBudget}.
+ * Otherwise, the call is rerouted without using the budget.
  *
  * @hidden
  */

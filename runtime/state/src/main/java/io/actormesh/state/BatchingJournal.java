@@ -22,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Function1;
 import scala.collection.immutable.Seq;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
@@ -81,7 +82,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   BatchingJournal(Config section) {
     super(section);
-    deletion = new EventDeletion(new SqlTemplate(section.getConfig("tables"), List.of("event_journal")));
+    deletion =
+        new EventDeletion(new SqlTemplate(section.getConfig("tables"), List.of("event_journal")));
     writes =
         new BatchQueue<>(
             rows -> statements.run(connection -> insert(connection, rows)),
@@ -129,7 +131,19 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
       return Future.successful(accepted);
     }
     addExtraRows(rows);
-    return breaker.run(() -> write(id, rows, accepted));
+    return reportOutcome(rows.get(0).extraRows(), breaker.run(() -> write(id, rows, accepted)));
+  }
+
+  private static <T> Future<T> reportOutcome(List<ExtraRow> extraRows, Future<T> write) {
+    if (extraRows.isEmpty()) {
+      return write;
+    }
+    return write.transform(
+        outcome -> {
+          extraRows.forEach(row -> row.onOutcome().accept(outcome.isSuccess()));
+          return outcome;
+        },
+        ExecutionContext.parasitic$.MODULE$);
   }
 
   /** Attaches the rows of all extensions to the first event of a write. */
@@ -137,7 +151,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     List<JournalRow> events = rows.stream().map(Insert::row).toList();
     List<ExtraRow> extraRows = new ArrayList<>();
     for (WriteExtension extension : extensions) {
-      extraRows.addAll(extension.extraRows(context().sender().path(), events));
+      extraRows.addAll(extension.extraRows(context().sender(), events));
     }
     if (!extraRows.isEmpty()) {
       rows.set(0, new Insert(rows.get(0).row(), rows.get(0).expectedHighest(), extraRows));
@@ -160,7 +174,11 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   }
 
   private <T> Future<T> write(String id, List<Insert> rows, T result) {
-    CompletableFuture<?> stored = writes.add(rows).thenRun(() -> listeners.onCommitted(id, rows, serialization)).toCompletableFuture();
+    CompletableFuture<?> stored =
+        writes
+            .add(rows)
+            .thenRun(() -> listeners.onCommitted(id, rows, serialization))
+            .toCompletableFuture();
     writesInFlight.put(id, stored);
     var unused = stored.whenComplete((done, failure) -> writesInFlight.remove(id, stored));
     return PooledStatements.asScala(stored.thenApply(done -> result));

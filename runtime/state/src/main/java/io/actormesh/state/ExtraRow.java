@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A row of another table that commits atomically with an entity's events. A constraint violation
@@ -8,8 +9,10 @@ import java.util.List;
  *
  * @param values one value for each column of the statement: a {@code String}, {@code Long}, {@code
  *     Integer} or {@code byte[]}
+ * @param onOutcome receives true after the commit, or false after a failure, before the entity
+ *     learns of the outcome
  */
-record ExtraRow(Statement statement, List<Object> values) {
+record ExtraRow(Statement statement, List<Object> values, Consumer<Boolean> onOutcome) {
 
   /**
    * The statement that writes extra rows.

@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSettings;
@@ -159,6 +160,11 @@ public final class JdbcStateStore implements StateStore {
   @Override
   public StateDatabase database(ActorSystem<?> system, StateSettings settings) {
     return new JdbcStateDatabase(system, url(settings), settings);
+  }
+
+  @Override
+  public IdempotencyStore idempotencyKeys(ActorSystem<?> system, StateSettings settings) {
+    return JdbcIdempotencyStore.open(system, url(settings), settings);
   }
 
   @Override

@@ -13,7 +13,7 @@ final class Schema {
 
   /** Returns the script that creates all tables. The script can run in a single transaction. */
   static String all(Database database) {
-    return persistence(database) + reminders(database);
+    return persistence(database) + reminders(database) + IdempotencySql.schema(database);
   }
 
   /**

@@ -3,25 +3,25 @@ package io.actormesh.state;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 
 /** A feature that stores rows of its own together with events, and deletes them on erasure. */
 interface WriteExtension {
 
-  /** Returns all extensions. The journal and the erasure of entities each create their own. */
+  /** Returns all extensions. */
   static List<WriteExtension> all(ActorSystem system) {
-    return List.of();
+    return List.of(IdempotencyWrites.get(system));
   }
 
   /**
    * Returns the rows to commit with one write. Runs in the journal's actor for every write, so it
    * must be fast and must not block.
    *
-   * @param actor the path of the writing actor
+   * @param actor the writing actor
    * @param events the events of the write; never empty
    */
-  List<ExtraRow> extraRows(ActorPath actor, List<JournalRow> events);
+  List<ExtraRow> extraRows(ActorRef actor, List<JournalRow> events);
 
   /**
    * Deletes the rows of an entity in the transaction that erases it, and returns their number. This

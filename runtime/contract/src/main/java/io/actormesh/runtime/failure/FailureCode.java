@@ -211,6 +211,25 @@ public enum FailureCode {
       NO,
       "Timed out while waiting for the view to apply the events of a key.",
       "Repeat the query, but not the write; meshctl consumers shows whether the key is parked."),
+  IDEMPOTENCY_KEY_REUSED(
+      "MESH-IDEMPOTENCY-KEY-REUSED",
+      422,
+      NO,
+      "The idempotency key has already been used with a different request.",
+      "Use a new key for each new request, and send the same request when you retry."),
+  IDEMPOTENCY_KEY_IN_USE(
+      "MESH-IDEMPOTENCY-KEY-IN-USE",
+      409,
+      MAYBE,
+      "An earlier call with the same idempotency key has not been answered.",
+      "Retry later with the same key. If the error persists, check the entity's state before you"
+          + " use a new key."),
+  REPLY_LOST(
+      "MESH-REPLY-LOST",
+      410,
+      YES,
+      "An earlier call with the same idempotency key took effect, but its reply is unavailable.",
+      "Do not repeat the call with a new key. Query the entity if you need the result."),
   INJECTED(
       "MESH-INJECTED",
       503,

@@ -91,7 +91,12 @@ public abstract sealed class MeshFailure extends RuntimeException
           INJECTED ->
           new Overloaded(detail);
       case REJECTED -> new Rejected(detail);
-      case SERVICE_FAILED, SERVICE_STOPPED, UNHANDLED, STATE_UNAVAILABLE ->
+      case SERVICE_FAILED,
+          SERVICE_STOPPED,
+          UNHANDLED,
+          STATE_UNAVAILABLE,
+          IDEMPOTENCY_KEY_IN_USE,
+          REPLY_LOST ->
           new ServiceFailed(detail);
       case ENDPOINT_LOST, CALLER_LOST -> new EndpointLost(detail);
       case DEADLINE, VIEW_BEHIND -> new DeadlineExceeded(detail, Phase.SENT);
@@ -106,6 +111,7 @@ public abstract sealed class MeshFailure extends RuntimeException
           NO_MAJORITY,
           NOT_ACCEPTABLE,
           BAD_REQUEST,
+          IDEMPOTENCY_KEY_REUSED,
           NOT_FOUND,
           METHOD_NOT_ALLOWED,
           BODY_TOO_LARGE,

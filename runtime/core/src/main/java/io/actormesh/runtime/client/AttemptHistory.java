@@ -113,13 +113,18 @@ public final class AttemptHistory {
     return attempts - reroutedAttempts < policy.maxAttempts();
   }
 
-  /** Decides whether to fail, reroute or retry the call after a failed attempt. */
-  public Failover.Verdict decideRetry(Failover.Evidence evidence, OperationPolicy policy) {
+  /**
+   * Decides whether to fail, reroute or retry the call after a failed attempt.
+   *
+   * @param deduplicated whether the attempt's endpoint deduplicates the call
+   */
+  public Failover.Verdict decideRetry(
+      Failover.Evidence evidence, OperationPolicy policy, boolean deduplicated) {
     return Failover.decide(
         evidence,
         attempts - reroutedAttempts,
         policy.maxAttempts(),
-        policy.idempotent(),
+        deduplicated || policy.idempotent(),
         policy.retry().failures());
   }
 

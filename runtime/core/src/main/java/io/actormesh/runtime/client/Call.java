@@ -111,14 +111,8 @@ public final class Call<C> implements LimitedCall, Work {
    */
   public @Nullable String entityKey;
 
-  /**
-   * The idempotency key, or null if the call has none or its {@link #scope} has not assigned it
-   * yet. It is written before the call starts, or under the scope's lock.
-   */
-  @Nullable String idempotencyKey;
-
-  /** The delivery that supplies the idempotency key, or null. */
-  @Nullable IdempotencyScope scope;
+  /** The idempotency key, or null if the call has none. It is set before the call starts. */
+  public @Nullable CallIdempotency idempotency;
 
   /** The estimated heap size of the message in bytes, or 0 if it is unknown. */
   int messageBytes;
@@ -321,14 +315,6 @@ public final class Call<C> implements LimitedCall, Work {
     return target.route().resolveEntityKey(this);
   }
 
-  /** Returns the idempotency key to send, or null. Call this only after picking an endpoint. */
-  public @Nullable String idempotencyKey() {
-    if (scope != null) {
-      scope.assignKeys(this);
-    }
-    return idempotencyKey;
-  }
-
   @Override
   public boolean from(String group) {
     return target.groups().test(group);
@@ -344,12 +330,13 @@ public final class Call<C> implements LimitedCall, Work {
 
   /**
    * {@inheritDoc} A call that arrived from another cluster never leaves again, which prevents
-   * loops.
+   * loops. A call with an idempotency key never leaves, because clusters do not share their keys.
    */
   @Override
   public boolean mayLeaveCluster() {
     return target.external() == null
         && target.operation().canCrossClusters()
+        && idempotency == null
         && !MeshCaller.isRemote(caller)
         && !MeshCaller.isMirror(caller);
   }

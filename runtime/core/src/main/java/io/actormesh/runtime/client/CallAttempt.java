@@ -226,6 +226,11 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
+  public @Nullable String idempotencyKey() {
+    return call.idempotency == null ? null : call.idempotency.key();
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage;
   }

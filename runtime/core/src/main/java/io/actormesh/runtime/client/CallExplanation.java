@@ -43,13 +43,23 @@ public record CallExplanation(
       Explanation route,
       OperationPolicy policy,
       long retriesLeft) {
+    return of(service, operation, route, policy, false, retriesLeft);
+  }
+
+  static CallExplanation of(
+      String service,
+      String operation,
+      Explanation route,
+      OperationPolicy policy,
+      boolean deduplicated,
+      long retriesLeft) {
     String retryDescription =
         policy.maxAttempts() == 1
             ? "The call is attempted once and is not retried."
             : "The call is attempted up to "
                 + policy.maxAttempts()
                 + " times. It is retried if no endpoint has started it"
-                + describeRetriesAfterStart(policy)
+                + describeRetriesAfterStart(policy, deduplicated)
                 + (retriesLeft > 0
                     ? " Retries left in the retry budget: " + retriesLeft + "."
                     : " However, the retry budget is exhausted, so the call would currently not be"
@@ -61,14 +71,17 @@ public record CallExplanation(
     return new CallExplanation(service, operation, route, retries, deadline, description);
   }
 
-  private static String describeRetriesAfterStart(OperationPolicy policy) {
-    if (!policy.idempotent()) {
+  private static String describeRetriesAfterStart(OperationPolicy policy, boolean deduplicated) {
+    if (!policy.idempotent() && !deduplicated) {
       return ", and never after it may have started.";
     }
+    String because = ". Because it is " + (deduplicated ? "deduplicated" : "idempotent");
     return policy.retry().failures()
-        ? ". Because it is idempotent and retry.failures is on, it is also retried if it may"
+        ? because
+            + " and retry.failures is on, it is also retried if it may"
             + " have started or if the service fails."
-        : ". Because it is idempotent, it is also retried if it may have started, but not if"
+        : because
+            + ", it is also retried if it may have started, but not if"
             + " the service fails.";
   }
 

@@ -87,9 +87,11 @@ final class CallFactory<C> {
     Call<C> call = new Call<>(path, target, message, settings, completionListener);
     call.messageBytes = options.messageBytes();
     call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
-    call.idempotencyKey =
+    String idempotencyKey =
         options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
-    if (call.idempotencyKey == null && operation.deduplicated()) {
+    if (idempotencyKey != null) {
+      call.idempotency = new CallIdempotency(call, idempotencyKey, null);
+    } else if (operation.deduplicated()) {
       supplyIdempotencyKey(call, source.scope());
     }
     Priority rulePriority = call.service.traffic().priority(call);
@@ -102,9 +104,10 @@ final class CallFactory<C> {
   private void supplyIdempotencyKey(Call<C> call, @Nullable IdempotencyScope scope) {
     if (scope == null) {
       RandomGenerator random = environment.node().random();
-      call.idempotencyKey = IdempotencyKeys.forCall(random.nextLong(), random.nextLong());
+      String key = IdempotencyKeys.forCall(random.nextLong(), random.nextLong());
+      call.idempotency = new CallIdempotency(call, key, null);
     } else {
-      call.scope = scope;
+      call.idempotency = new CallIdempotency(call, null, scope);
       scope.add(call);
     }
   }

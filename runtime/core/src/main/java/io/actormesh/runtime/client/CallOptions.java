@@ -135,7 +135,7 @@ public record CallOptions(
     if (identity != null) {
       Identity.require(identity);
     }
-    if (idempotencyKey != null && !isSuppliedKey(idempotencyKey)) {
+    if (idempotencyKey != null) {
       IdempotencyKeys.require(idempotencyKey);
     }
   }
@@ -212,10 +212,5 @@ public record CallOptions(
         messageBytes,
         entityKey,
         key);
-  }
-
-  /** A call from another cluster can carry a key that the calling mesh supplied. */
-  private static boolean isSuppliedKey(String key) {
-    return IdempotencyKeys.isSupplied(key) && IdempotencyKeys.isWellFormed(key);
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -94,8 +95,10 @@ public final class IdempotencyScope {
    * Assigns keys to the calls that were added for the operation of {@code call}. This happens only
    * after an endpoint has been picked, because a service's key field is unknown while the service
    * has no endpoints.
+   *
+   * @param keyField the key field in the picked endpoint's labels
    */
-  synchronized void assignKeys(Call<?> call) {
+  synchronized void assignKeys(Call<?> call, String keyField) {
     String operation = call.target.path();
     Queue<Call<?>> calls = requireNonNull(unnumbered).remove(operation);
     if (calls == null) {
@@ -106,8 +109,10 @@ public final class IdempotencyScope {
     }
     String id = id();
     for (Call<?> each : calls) {
-      Target target = new Target(operation, String.valueOf(each.resolveEntityKey()));
-      each.idempotencyKey = IdempotencyKeys.forDelivery(id, counts.merge(target, 1, Integer::sum));
+      Object key =
+          keyField.equals(HeldPartitions.NO_FIELD) ? each.entityKey : each.argument(keyField);
+      int number = counts.merge(new Target(operation, String.valueOf(key)), 1, Integer::sum);
+      requireNonNull(each.idempotency).assign(IdempotencyKeys.forDelivery(id, number));
     }
   }
 }

@@ -10,6 +10,7 @@ import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
@@ -105,6 +106,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
             operation.name(),
             call.target.route().explain(call),
             call.policy,
+            operation.deduplicated(),
             call.target.retries().available(call.service.retryBudget(), call.startedNanos));
     String picked = explanation.route().picked();
     boolean remote =
@@ -263,7 +265,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
     return outcome.reply() != null && attempt != null && !attempt.endpoint().info().local();
   }
 
-  private static <C> void completeNow(
+  private void completeNow(
       Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean asStatus) {
     Object reply = outcome.reply();
     MeshFailure failure = outcome.failure();
@@ -272,11 +274,26 @@ final class RoutedClient<C> implements ServiceClient<C> {
       if (!delivered && reply instanceof Source<?, ?> stream) {
         discard(call, stream);
       }
+    } else if (defaults.scope() != null && isReplyLost(failure)) {
+      // The call has taken effect, and no redelivery of the event could obtain the reply.
+      Object substitute = substituteReply(call.target.operation());
+      future.complete(asStatus ? StatusReply.success(substitute) : substitute);
     } else if (asStatus && failure instanceof Rejected rejected) {
       future.complete(StatusReply.error(rejected.detail().message()));
     } else {
       future.completeExceptionally(failure);
     }
+  }
+
+  private static boolean isReplyLost(@Nullable MeshFailure failure) {
+    return failure != null && failure.code() == FailureCode.REPLY_LOST;
+  }
+
+  /** Returns the only possible reply of an operation, such as {@code Done}, or else null. */
+  private static @Nullable Object substituteReply(Operation<?> operation) {
+    return operation.reply().orElse(null) instanceof Shape.Nothing nothing
+        ? nothing.instance()
+        : null;
   }
 
   /**

@@ -61,7 +61,9 @@ public enum GrpcStatus {
   /** Returns the status that reports a failure to a gRPC client. */
   public static GrpcStatus of(FailureCode code) {
     return switch (code) {
-      case BAD_REQUEST, ARGUMENT_FAILED -> INVALID_ARGUMENT;
+      case BAD_REQUEST, ARGUMENT_FAILED, IDEMPOTENCY_KEY_REUSED -> INVALID_ARGUMENT;
+      case IDEMPOTENCY_KEY_IN_USE -> ABORTED;
+      case REPLY_LOST -> ALREADY_EXISTS;
       case REJECTED -> FAILED_PRECONDITION;
       case NOT_FOUND, UNKNOWN_SERVICE, UNKNOWN_OPERATION, UNHANDLED -> UNIMPLEMENTED;
       case METHOD_NOT_ALLOWED, MEDIA_TYPE, NOT_ACCEPTABLE -> UNIMPLEMENTED;

@@ -8,6 +8,7 @@ import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.actor.ServiceSpawner;
+import io.actormesh.runtime.host.dedup.Deduplication;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
@@ -212,13 +213,26 @@ public final class Host implements InboundHandler, AutoCloseable {
       ServiceContract<C> contract,
       PartitionOwnership ownership,
       Function<String, Behavior<C>> behavior) {
+    return hostKeyed(contract, ownership, behavior, null);
+  }
+
+  /**
+   * Starts hosting a keyed service that may have deduplicated operations.
+   *
+   * @param deduplication the state of those operations, or null if there are none
+   */
+  public <C> CompletionStage<HostedService> hostKeyed(
+      ServiceContract<C> contract,
+      PartitionOwnership ownership,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
     KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
     return host(
         contract,
         1,
         ownership::holdsLease,
         true,
-        instance -> KeyedActors.create(instance, ownership, keys, behavior));
+        instance -> KeyedActors.create(instance, ownership, keys, behavior, deduplication));
   }
 
   private static <C> Function<Instance<C>, Behavior<RunToken>> intercepted(

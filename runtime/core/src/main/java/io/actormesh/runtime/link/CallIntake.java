@@ -9,6 +9,7 @@ import io.actormesh.runtime.link.frame.CallHeader;
 import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
+import io.actormesh.runtime.link.frame.IdempotencyKeyFrame;
 import io.actormesh.runtime.link.frame.ReassemblyBudget;
 import io.actormesh.runtime.link.frame.ReceivedDefinitions;
 import io.netty.buffer.ByteBuf;
@@ -30,6 +31,7 @@ final class CallIntake {
   private Baggage baggage = Baggage.EMPTY;
   private int client;
   private @Nullable String entityKey;
+  private @Nullable String idempotencyKey;
   private long batchNanos;
   private boolean batchStarted;
 
@@ -57,9 +59,13 @@ final class CallIntake {
     entityKey = EntityKeyFrame.read(body);
   }
 
-  // The pending client hash, baggage and key are cleared for every call, even a rejected call, so
-  // that
-  // they never leak into the next call.
+  /** Reads an IDEMPOTENCY_KEY frame, which applies to the next call. */
+  void onIdempotencyKey(ByteBuf body) {
+    idempotencyKey = IdempotencyKeyFrame.read(body);
+  }
+
+  // The pending client hash, baggage and keys are cleared for every call, even a rejected call, so
+  // that they never leak into the next call.
 
   private int takeClient() {
     int taken = client;
@@ -70,6 +76,12 @@ final class CallIntake {
   private @Nullable String takeEntityKey() {
     String taken = entityKey;
     entityKey = null;
+    return taken;
+  }
+
+  private @Nullable String takeIdempotencyKey() {
+    String taken = idempotencyKey;
+    idempotencyKey = null;
     return taken;
   }
 
@@ -113,7 +125,8 @@ final class CallIntake {
         identity,
         takeClient(),
         takeBaggage(),
-        takeEntityKey());
+        takeEntityKey(),
+        takeIdempotencyKey());
   }
 
   /** Returns the arrival time of the current read batch. The clock is read only once per batch. */

@@ -12,6 +12,7 @@ import io.actormesh.runtime.link.frame.FrameOutbox;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.FrameWriter;
 import io.actormesh.runtime.link.frame.Hello;
+import io.actormesh.runtime.link.frame.IdempotencyKeyFrame;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.actormesh.runtime.link.frame.SentDefinitions;
 import io.actormesh.runtime.link.frame.Welcome;
@@ -155,6 +156,10 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     String entityKey = call.entityKey();
     if (entityKey != null) {
       EntityKeyFrame.write(writer, out, entityKey);
+    }
+    String idempotencyKey = call.idempotencyKey();
+    if (idempotencyKey != null) {
+      IdempotencyKeyFrame.write(writer, out, idempotencyKey);
     }
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);

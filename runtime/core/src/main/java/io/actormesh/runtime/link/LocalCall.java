@@ -114,6 +114,11 @@ final class LocalCall extends InboundCall {
   }
 
   @Override
+  public @Nullable String idempotencyKey() {
+    return call.idempotencyKey();
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage();
   }

@@ -74,6 +74,11 @@ public abstract class OutboundCall extends OutboundSlot {
     return null;
   }
 
+  /** Returns the idempotency key, or null if the call has none. */
+  public @Nullable String idempotencyKey() {
+    return null;
+  }
+
   /** Returns the baggage propagated with the call, which is empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

@@ -50,9 +50,15 @@ public enum RefusalReason {
    */
   STATE_FAILED(25, FailureCode.STATE_UNAVAILABLE, Started.MAYBE, false),
   /** The entity's state could not be loaded or persisted. The call was not started. */
-  STATE_UNAVAILABLE(26, FailureCode.STATE_UNAVAILABLE, Started.NO, false);
+  STATE_UNAVAILABLE(26, FailureCode.STATE_UNAVAILABLE, Started.NO, false),
+  /** The idempotency key belongs to a different message. */
+  IDEMPOTENCY_KEY_REUSED(27, FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, false),
+  /** The outcome of an earlier call with the same idempotency key is unknown. */
+  IDEMPOTENCY_KEY_IN_USE(28, FailureCode.IDEMPOTENCY_KEY_IN_USE, Started.MAYBE, false),
+  /** An earlier call with the same idempotency key took effect, but has no stored reply. */
+  REPLY_LOST(29, FailureCode.REPLY_LOST, Started.YES, false);
 
-  private static final RefusalReason[] BY_NUMBER = new RefusalReason[27];
+  private static final RefusalReason[] BY_NUMBER = new RefusalReason[30];
 
   static {
     for (RefusalReason reason : values()) {

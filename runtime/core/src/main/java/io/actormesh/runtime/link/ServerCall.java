@@ -220,6 +220,11 @@ final class ServerCall extends InboundCall {
   }
 
   @Override
+  public @Nullable String idempotencyKey() {
+    return header.idempotencyKey();
+  }
+
+  @Override
   public Baggage baggage() {
     return header.baggage();
   }

@@ -267,6 +267,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
       case FrameType.BAGGAGE -> intake.onBaggage(body);
       case FrameType.CLIENT -> intake.onClient(body);
       case FrameType.ENTITY_KEY -> intake.onEntityKey(body);
+      case FrameType.IDEMPOTENCY_KEY -> intake.onIdempotencyKey(body);
       case FrameType.CALL -> onCall(flags, body);
       case FrameType.CHUNK -> onChunk(flags, body);
       case FrameType.RECALL -> onRecall(body.readLong());

@@ -47,4 +47,13 @@ public interface StateStore {
 
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);
+
+  /**
+   * Returns the store of idempotency keys, and creates its table if the settings allow it. Blocks.
+   * An unreachable database is not an error.
+   *
+   * @throws IllegalStateException if the database is unsupported or the table is missing; the
+   *     message includes the fix
+   */
+  IdempotencyStore idempotencyKeys(ActorSystem<?> system, StateSettings settings);
 }

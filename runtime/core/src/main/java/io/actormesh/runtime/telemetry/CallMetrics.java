@@ -56,6 +56,7 @@ public final class CallMetrics {
   private final AccessStats access;
   private final ReasonCounters ingressRejections = new ReasonCounters();
   private final ReasonCounters ingressAborts = new ReasonCounters();
+  private final IdempotencyStats idempotency = new IdempotencyStats();
   private final ReasonCounters ingressLimited = new ReasonCounters();
   private final Map<String, ReasonCounters> failedCalls = new ConcurrentHashMap<>();
   private final List<Supplier<MemoryUsage>> memoryBudgets = new CopyOnWriteArrayList<>();
@@ -205,6 +206,10 @@ public final class CallMetrics {
   /** Returns the number of connections that the ingress has aborted, by reason. */
   public Map<String, Long> ingressAborts() {
     return ingressAborts.sums();
+  }
+
+  public IdempotencyStats idempotency() {
+    return idempotency;
   }
 
   /**

@@ -47,6 +47,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   @Override
   public void accept(GrpcCall call) {
     String key = readEntityKey(call);
+    call.request.readIdempotencyKey(operation);
     if (!operation.streamsArgument()) {
       if (operation.streamsReply()) {
         var unused = call.openStream();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallReport;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -94,6 +95,15 @@ public final class AttachedRequest {
   /** Sets the entity key of the call. */
   public void setEntityKey(String key) {
     exchange.entityKey = key;
+  }
+
+  /**
+   * Applies the request's idempotency key, if any, to the call of an operation.
+   *
+   * @throws InvalidRequestException if the operation is deduplicated and the key is invalid
+   */
+  public void readIdempotencyKey(Operation<?> operation) {
+    context.idempotencyKeys.apply(exchange, operation);
   }
 
   /**

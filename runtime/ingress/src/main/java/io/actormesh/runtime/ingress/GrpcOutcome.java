@@ -20,7 +20,9 @@ final class GrpcOutcome {
     ProblemDetails problem = exchange.grpcProblem;
     if (problem != null && response.status().isFailure()) {
       AttachedRoute route = exchange.attached;
-      boolean idempotent = route != null && route.isIdempotent(exchange.request);
+      boolean idempotent =
+          exchange.idempotencyKey != null
+              || (route != null && route.isIdempotent(exchange.request));
       exchange.substitute = GrpcResponses.trailersOnly(GrpcResponses.trailers(problem, idempotent));
       return response.status().intValue();
     }

@@ -28,6 +28,7 @@ public final class IngressContext {
   final OpenStreams streams;
   final PriorityReserve reserve;
   final CallHeaderParser headerParser;
+  final IdempotencyKeyHeader idempotencyKeys;
   final String caller;
 
   IngressContext(
@@ -49,6 +50,7 @@ public final class IngressContext {
     this.streams = streams;
     this.reserve = new PriorityReserve(limiter, wiring.gateway());
     this.headerParser = new CallHeaderParser(settings);
+    this.idempotencyKeys = new IdempotencyKeyHeader(wiring.observer());
     this.caller = MeshCaller.ingress(wiring.node());
   }
 

@@ -267,6 +267,7 @@ final class IngressHandler {
     RequestedOptions requested =
         new RequestedOptions(
             headerParser.deadline(head.deadline()), headerParser.priority(head.priority()));
+    context.idempotencyKeys.apply(exchange, route);
     ClientByteLimit.check(
         exchange, route.contract().name(), requested.priority(), wiring.gateway());
     checkPriorityReserve(exchange, route, requested);

@@ -217,7 +217,11 @@ public final class RequestCompletion {
       if (problem.code() == FailureCode.REJECTED) {
         problem = problem.status(exchange.route.response().errorStatus());
       }
-      problem = retrySafety.apply(problem.target(exchange.route), exchange.route);
+      problem = problem.target(exchange.route);
+      // A client can safely repeat a request that has an idempotency key.
+      if (exchange.idempotencyKey == null) {
+        problem = retrySafety.apply(problem, exchange.route);
+      }
     } else if (exchange.attached != null && !exchange.service().isEmpty()) {
       if (problem.service().isEmpty()) {
         problem = problem.target(exchange.service(), exchange.operation());

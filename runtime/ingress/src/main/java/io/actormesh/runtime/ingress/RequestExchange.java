@@ -85,6 +85,9 @@ public final class RequestExchange {
   /** The entity key from the request's path, or null if the route has no key parameter. */
   @Nullable String entityKey;
 
+  /** The client's idempotency key, or null if it sent none or the operation is not deduplicated. */
+  @Nullable String idempotencyKey;
+
   /** The observer that records the request's metrics, or null until the route is known. */
   public @Nullable RouteObserver routeObserver;
 
@@ -208,7 +211,8 @@ public final class RequestExchange {
         true,
         record == null ? null : record.report,
         messageBytes,
-        entityKey);
+        entityKey,
+        idempotencyKey);
   }
 
   /**

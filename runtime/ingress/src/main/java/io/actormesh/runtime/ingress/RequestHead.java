@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline the unvalidated {@code Mesh-Deadline} header
  * @param grpcTimeout the unvalidated {@code grpc-timeout} header
  * @param priority the unvalidated {@code Mesh-Priority} header
+ * @param idempotencyKey the unvalidated {@code Idempotency-Key} header
  * @param encoding the {@code Content-Encoding} header
  * @param expectsContinue whether the client waits for {@code 100 Continue} before sending the body
  * @param http2 whether the request uses HTTP/2
@@ -39,6 +40,7 @@ public record RequestHead(
     @Nullable String deadline,
     @Nullable String grpcTimeout,
     @Nullable String priority,
+    @Nullable String idempotencyKey,
     @Nullable String encoding,
     boolean expectsContinue,
     boolean http2,
@@ -50,6 +52,9 @@ public record RequestHead(
   public static final String REQUEST_ID = "X-Request-Id";
   static final String TRACE_PARENT = "traceparent";
   static final String TRACE_STATE = "tracestate";
+
+  /** The value of {@link #idempotencyKey} if the header is repeated. No header can have it. */
+  static final String REPEATED = "\n";
 
   private static final String HTTP_2 = "HTTP/2.0";
   private static final int MAX_REQUEST_ID = 128;
@@ -84,6 +89,7 @@ public record RequestHead(
     private @Nullable String deadline;
     private @Nullable String grpcTimeout;
     private @Nullable String priority;
+    private @Nullable String idempotencyKey;
     private @Nullable String encoding;
     private boolean expectsContinue;
     private boolean webSocket;
@@ -110,6 +116,8 @@ public record RequestHead(
         case "mesh-deadline" -> deadline = header.value();
         case GrpcHeaders.TIMEOUT -> grpcTimeout = header.value();
         case "mesh-priority" -> priority = header.value();
+        case "idempotency-key" ->
+            idempotencyKey = idempotencyKey == null ? header.value() : REPEATED;
         case "content-encoding" -> encoding = header.value();
         case "upgrade" -> webSocket = header.value().equalsIgnoreCase("websocket");
         case "expect" -> expectsContinue = true;
@@ -135,6 +143,7 @@ public record RequestHead(
           deadline,
           grpcTimeout,
           priority,
+          idempotencyKey,
           encoding,
           expectsContinue,
           http2,

@@ -23,6 +23,9 @@ final class RouteCors {
             .flatMap(route -> route.request().headers().stream())
             .filter(header -> !header.cookie())
             .map(HeaderParameter::name);
+    if (routes.all().stream().anyMatch(route -> route.operation().deduplicated())) {
+      allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
+    }
     // Browsers never expose Set-Cookie to scripts, and Vary is intended for caches.
     Stream<String> exposed =
         routes.all().stream()

@@ -1,8 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.node.events.NodeTopics;
-import io.actormesh.runtime.node.events.ConsumerFindings;
-import io.actormesh.runtime.node.events.DeclaredConsumer;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
@@ -22,8 +19,12 @@ import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.Ingress;
+import io.actormesh.runtime.node.events.ConsumerFindings;
+import io.actormesh.runtime.node.events.DeclaredConsumer;
+import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.runtime.node.events.ViewFindings;
 import io.actormesh.runtime.node.keyed.KeyFindings;
+import io.actormesh.runtime.node.keyed.NodeDeduplication;
 import io.actormesh.runtime.node.keyed.StoredState;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.OperationDefaults;
@@ -156,15 +157,21 @@ public record NodePlan(
         findings);
     List<Hosting<?>> hostings =
         declared.stream()
-            .filter(hosting -> topics.isSelected(hosting.contract().name(), settings.node().services()::includes))
+            .filter(
+                hosting ->
+                    topics.isSelected(
+                        hosting.contract().name(), settings.node().services()::includes))
             .toList();
     RemoteClusterPlan remoteClusters =
         RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
     boolean hasViews = !applicationConfig.views().isEmpty();
-    StoredState state = StoredState.of(hostings, readTypes, hasViews, settings, application, findings);
-    List<View<?>> views = ViewFindings.check(applicationConfig.views(), hostings, state, settings, findings);
+    StoredState state =
+        StoredState.of(hostings, readTypes, hasViews, settings, application, findings);
+    List<View<?>> views =
+        ViewFindings.check(applicationConfig.views(), hostings, state, settings, findings);
+    declared.forEach(hosting -> NodeDeduplication.check(hosting, state, findings));
     List<DeclaredConsumer> consumers =
- ConsumerFindings.check(declaredConsumers, declared, hostings, state, findings);
+        ConsumerFindings.check(declaredConsumers, declared, hostings, state, findings);
     findings.throwIfAny();
     return new NodePlan(
         application,

@@ -19,6 +19,7 @@ import io.actormesh.runtime.node.events.ConsumerReporting;
 import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.node.events.NodeViews;
 import io.actormesh.runtime.node.keyed.KeyedServices;
+import io.actormesh.runtime.node.keyed.NodeDeduplication;
 import io.actormesh.runtime.node.keyed.NodePersistence;
 import io.actormesh.runtime.node.keyed.NodeReminders;
 import io.actormesh.runtime.node.keyed.StateHealth;
@@ -137,6 +138,13 @@ final class NodeServices {
             nodeClients,
             health,
             persistence,
+            new NodeDeduplication(
+                node.actors(),
+                plan,
+                node.metrics().idempotency(),
+                node.random(),
+                node::schedule,
+                state::isLeaving),
             consumers,
             node::schedule);
     this.hosting =

@@ -7,6 +7,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.instance.InstanceChange;
 import io.actormesh.runtime.node.keyed.KeyedServices;
+import io.actormesh.runtime.node.keyed.NodeDeduplication;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -79,6 +80,7 @@ final class ServiceHosting {
   <C> CompletionStage<Done> host(Hosting<C> hosting) {
     Findings findings = new Findings();
     NodePlan.register(hosting.contract(), plan.policies(), findings);
+    NodeDeduplication.check(hosting, plan.state(), findings);
     findings.throwIfAny();
     requireNotHosted(hosting);
     ContractConflict.find(hosting, registry.snapshot())

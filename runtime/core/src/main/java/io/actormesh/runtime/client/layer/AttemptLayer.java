@@ -46,6 +46,9 @@ final class AttemptLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer next) {
+    if (call.idempotency != null && call.idempotency.rejectIfNotDeduplicated()) {
+      return;
+    }
     call.preparePick(ticker.nowNanos());
     Optional<Endpoint> picked = call.target.route().pick(call);
     if (picked.isPresent()) {
@@ -76,6 +79,9 @@ final class AttemptLayer implements CallLayer {
   }
 
   private <C> void send(Call<C> call, Endpoint endpoint) {
+    if (call.idempotency != null && !call.idempotency.admit(endpoint)) {
+      return;
+    }
     try {
       if (!endpoint.info().local()) {
         call.encode(buffers);

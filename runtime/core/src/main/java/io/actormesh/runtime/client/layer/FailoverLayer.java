@@ -57,10 +57,11 @@ final class FailoverLayer implements CallLayer {
     call.history.recordFailure(attempt, failure, now);
     boolean cannotRetry =
         call.isCompleted() || call.isArgumentConsumed() || call.deadlineNanos - now <= 0;
+    boolean deduplicated = call.idempotency != null && call.idempotency.protectsRetry();
     Failover.Verdict verdict =
         cannotRetry
             ? Failover.Verdict.FAIL
-            : call.history.decideRetry(failure.evidence(), call.policy);
+            : call.history.decideRetry(failure.evidence(), call.policy, deduplicated);
     switch (verdict) {
       case FAIL -> call.fail(failure.toFailure(call));
       case REROUTE -> nextLayer.forward(call);

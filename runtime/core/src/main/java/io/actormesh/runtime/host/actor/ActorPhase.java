@@ -4,7 +4,7 @@ package io.actormesh.runtime.host.actor;
  * The phase of a service actor's behavior, which determines whether it would handle or stash a
  * command.
  */
-enum ActorPhase {
+public enum ActorPhase {
 
   /** The behavior is not persistent, and handles commands immediately. */
   PLAIN(true),

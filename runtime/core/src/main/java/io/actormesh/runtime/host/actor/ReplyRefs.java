@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the reply references in an arbitrary message, which need not belong to a contract. */
-final class ReplyRefs {
+public final class ReplyRefs {
 
   /** The search depth that finds the reply reference of a command within a wrapper message. */
   private static final int MAX_DEPTH = 2;
@@ -19,7 +19,7 @@ final class ReplyRefs {
   private ReplyRefs() {}
 
   /** Returns an identity set, because the equality of references would register their paths. */
-  static Set<ReplyRef> in(Object message) {
+  public static Set<ReplyRef> in(Object message) {
     return search(message, MAX_DEPTH);
   }
 

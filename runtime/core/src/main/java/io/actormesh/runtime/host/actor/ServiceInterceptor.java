@@ -83,6 +83,35 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   /** Returns the name that identifies the actor in error messages. */
   protected abstract String describe();
 
+  /** Returns whether calls are deferred until {@link #resumePaused}, whatever the phase. */
+  protected boolean isPaused() {
+    return false;
+  }
+
+  /** Handles a mailbox message that is not a call. */
+  protected Behavior<C> receiveOther(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    mayHaveStashed = true;
+    @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
+    C command = (C) message;
+    return resume(context, observe(context, forward(context, command, target)));
+  }
+
+  /**
+   * Runs after the behavior has started or has handled a message or signal.
+   *
+   * @param started the new behavior, or null if the behavior is unchanged or has stopped
+   * @param failed whether a supervisor has handled an exception
+   */
+  protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {}
+
+  /** Runs when the actor stops. */
+  protected void onStopped() {}
+
+  protected final ActorPhase phase() {
+    return phase;
+  }
+
   /** Returns whether the behavior has ever been able to handle a command. */
   public final boolean wasReady() {
     return wasReady;
@@ -109,14 +138,12 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     }
   }
 
-  @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
   private Behavior<C> receive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!isCall(message)) {
-      mayHaveStashed = true;
-      return resume(context, observe(context, forward(context, (C) message, target)));
+      return receiveOther(context, message, target);
     }
-    if (phase.acceptsCommands()) {
+    if (canRunCalls()) {
       return runCall(message, context, target);
     }
     defer(message);
@@ -141,6 +168,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       TypedActorContext<Object> context, Signal signal, SignalTarget<C> target) {
     ThreadOccupancy.Slot thread = instance.occupyThread();
     try {
+      if (signal instanceof PostStop) {
+        onStopped();
+      }
       Behavior<C> next = target.apply(context, signal);
       return signal instanceof PostStop || signal instanceof PreRestart
           ? next
@@ -172,13 +202,28 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    */
   private Behavior<C> resume(TypedActorContext<?> context, Behavior<C> next) {
     Behavior<C> current = next;
-    while (phase.acceptsCommands() && hasDeferred() && isNew(current)) {
+    while (canRunCalls() && hasDeferred() && isNew(current)) {
       Behavior<C> result = runDeferred(context, new BehaviorTarget<>(current));
       if (isNew(result) || !Behavior.isAlive(result)) {
         current = result;
       }
     }
     return current;
+  }
+
+  /** Runs the deferred calls after {@link #isPaused} has become false. */
+  protected final Behavior<C> resumePaused(TypedActorContext<?> context, ReceiveTarget<C> target) {
+    while (canRunCalls() && hasDeferred()) {
+      Behavior<C> result = runDeferred(context, target);
+      if (isNew(result) || !Behavior.isAlive(result)) {
+        return resume(context, result);
+      }
+    }
+    return Behaviors.same();
+  }
+
+  private boolean canRunCalls() {
+    return phase.acceptsCommands() && !isPaused();
   }
 
   private static boolean isNew(Behavior<?> result) {
@@ -199,9 +244,11 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     } else if (!Behavior.isAlive(next)) {
       recordPhaseEnd(!PekkoInternals.isFailed(next));
     }
-    if (supervisedFailure != null || before.failsInto(phase)) {
+    boolean supervised = supervisedFailure != null || before.failsInto(phase);
+    if (supervised) {
       failCalls(before);
     }
+    afterBehavior(isNew(next) ? next : null, supervised || PekkoInternals.isFailed(next));
     if (currentCall != null && (phase != ActorPhase.WRITING || !Behavior.isAlive(next))) {
       // If the actor has failed, the call is left open here. The host fails it later, when the
       // exception is known.

@@ -63,6 +63,16 @@ abstract class AdmittedCall<C> extends QueuedWork {
     return inbound.entityKey();
   }
 
+  /** Returns the idempotency key, or null if the call has none. */
+  public @Nullable String idempotencyKey() {
+    return inbound.idempotencyKey();
+  }
+
+  /** Returns the maximum size of the encoded reply. */
+  public int maxReplyBytes() {
+    return instance.maxPayload();
+  }
+
   public boolean oneWay() {
     return binding.oneWay();
   }

@@ -66,6 +66,9 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
 
   private volatile @Nullable PendingFailure pendingFailure;
 
+  /** The guard of a deduplicated call. It is set before the behavior receives the message. */
+  private @Nullable ReplyGuard guard;
+
   /** A failure that takes effect at the given time unless the call has been answered. */
   private record PendingFailure(Refusal refusal, long dueNanos) {}
 
@@ -210,6 +213,9 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
    * only releases its permit.
    */
   public void fail(Refusal refusal, Limiter.Outcome outcome) {
+    if (guard != null && guard.onFailure(refusal)) {
+      return;
+    }
     if (failIfStarted(refusal, CallState.FAILED)) {
       release(outcome);
     } else {
@@ -291,11 +297,23 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
     return true;
   }
 
-  /**
-   * Handles a message sent to the reply reference. The first message completes the call; later
-   * messages are counted and discarded.
-   */
+  public @Nullable ReplyGuard guard() {
+    return guard;
+  }
+
+  public void setGuard(ReplyGuard newGuard) {
+    guard = newGuard;
+  }
+
+  /** Handles a message sent to the reply reference. */
   public void reply(Object message) {
+    if (guard == null || !guard.onReply(message)) {
+      complete(message);
+    }
+  }
+
+  /** Completes the call with the first reply. Later replies are counted and discarded. */
+  public void complete(Object message) {
     if (!STATE.compareAndSet(this, CallState.STARTED, CallState.COMPLETED)) {
       boolean duplicate = state == CallState.COMPLETED;
       instance.onExtraReply(duplicate);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * has not started, so {@link KeyedActors} redelivers it to the key's next actor if the current
  * actor stops.
  */
-final class KeyInterceptor<C> extends ServiceInterceptor<C> {
+sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits DeduplicatingInterceptor {
 
   private final String key;
 
@@ -51,9 +51,14 @@ final class KeyInterceptor<C> extends ServiceInterceptor<C> {
       call.fail(RefusalMessages.leaseNotHeld(instance.service()), Limiter.Outcome.IGNORED);
       return Behaviors.same();
     }
+    return start(delivery, context, target);
+  }
+
+  /** Passes a call that is still waiting for a reply to the behavior. */
+  Behavior<C> start(Delivery<C> delivery, TypedActorContext<?> context, ReceiveTarget<C> target) {
     delivery.markStarted();
     try {
-      return run(call, delivery.message(), context, target);
+      return run(delivery.call(), delivery.message(), context, target);
     } finally {
       delivery.onHandlerReturned();
     }
@@ -70,6 +75,14 @@ final class KeyInterceptor<C> extends ServiceInterceptor<C> {
       deferred.removeFirst();
     }
     deferred.addLast(cast(message));
+  }
+
+  /** Defers a call ahead of all other deferred calls. */
+  final void deferFirst(Delivery<C> delivery) {
+    if (deferred == null) {
+      deferred = new ArrayDeque<>(2);
+    }
+    deferred.addFirst(delivery);
   }
 
   @Override

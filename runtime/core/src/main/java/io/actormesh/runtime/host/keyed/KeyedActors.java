@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.actor.RestartBackoff;
+import io.actormesh.runtime.host.dedup.Deduplication;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
@@ -105,6 +106,7 @@ public final class KeyedActors<C> {
   private final PartitionOwnership ownership;
   private final KeyedSettings settings;
   private final KeyReader<C> keys;
+  private final @Nullable Deduplication deduplication;
   private final Function<String, Behavior<C>> behavior;
 
   /** The entities by key, in approximately least-recently-used order. */
@@ -125,13 +127,15 @@ public final class KeyedActors<C> {
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
-      Function<String, Behavior<C>> behavior) {
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
     this.context = context;
     this.timers = timers;
     this.instance = instance;
     this.ownership = ownership;
     this.settings = ownership.settings();
     this.keys = keys;
+    this.deduplication = deduplication;
     this.behavior = behavior;
     ActorRef<Message> self = context.getSelf();
     this.earlyCalls =
@@ -143,12 +147,14 @@ public final class KeyedActors<C> {
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
-      Function<String, Behavior<C>> behavior) {
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
     return Behaviors.<Message>setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
-                        new KeyedActors<>(context, timers, instance, ownership, keys, behavior)
+                        new KeyedActors<>(
+                                context, timers, instance, ownership, keys, behavior, deduplication)
                             .run()))
         .narrow();
   }
@@ -326,7 +332,10 @@ public final class KeyedActors<C> {
     if (byRef.size() >= settings.maxActors()) {
       idleActors.evictOne(now);
     }
-    KeyInterceptor<C> interceptor = new KeyInterceptor<>(instance, actor.key);
+    KeyInterceptor<C> interceptor =
+        deduplication == null
+            ? new KeyInterceptor<>(instance, actor.key)
+            : new DeduplicatingInterceptor<>(instance, actor.key, deduplication);
     Behavior<Delivery<C>> intercepted =
         Behaviors.<Object, C>intercept(
                 () -> interceptor, Behaviors.setup(actorContext -> behavior.apply(actor.key)))

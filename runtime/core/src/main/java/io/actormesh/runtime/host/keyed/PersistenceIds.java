@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -55,6 +56,19 @@ public final class PersistenceIds {
                     ? CompletableFuture.completedFuture(toSample(service, NUMERIC_KEYS, setups))
                     : probe.apply(UUID_KEYS).thenApply(all -> toSample(service, UUID_KEYS, all)))
         .thenCompose(sample -> sample);
+  }
+
+  /**
+   * Tests the behavior of a sample key. The result is false if the behavior is not persistent, and
+   * true if the factory rejects the sample keys, because nothing is then known about the behavior.
+   */
+  public static <C> CompletionStage<Boolean> testSample(
+      ActorSystem<?> system,
+      Function<String, Behavior<C>> factory,
+      Predicate<PersistenceSetup> test) {
+    return setup(system, () -> factory.apply(NUMERIC_KEYS.get(0)))
+        .exceptionallyCompose(rejected -> setup(system, () -> factory.apply(UUID_KEYS.get(0))))
+        .handle((setup, rejected) -> rejected != null || setup.filter(test).isPresent());
   }
 
   private static Sample toSample(

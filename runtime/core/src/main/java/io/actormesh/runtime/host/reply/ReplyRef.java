@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.reply;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.host.instance.ReplyGuard;
 import io.actormesh.throttle.Limiter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -83,6 +84,10 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
 
   public CallContext context() {
     return call.context();
+  }
+
+  public @Nullable ReplyGuard guard() {
+    return call.guard();
   }
 
   /** Fails the call, because the service did not handle its message. */

@@ -177,7 +177,8 @@ public final class ReplySender {
     }
   }
 
-  private static String errorText(Throwable error) {
+  /** Returns the text that the caller receives for a {@code StatusReply.error}. */
+  public static String errorText(Throwable error) {
     String text = error.getMessage();
     return text == null ? error.getClass().getName() : text;
   }

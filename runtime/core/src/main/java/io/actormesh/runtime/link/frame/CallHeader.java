@@ -20,4 +20,5 @@ public record CallHeader(
     @Nullable String identity,
     int client,
     Baggage baggage,
-    @Nullable String entityKey) {}
+    @Nullable String entityKey,
+    @Nullable String idempotencyKey) {}

@@ -70,6 +70,9 @@ public final class FrameType {
   /** Carries the entity key of the next CALL frame. Always optional. */
   public static final int ENTITY_KEY = 17;
 
+  /** Carries the idempotency key of the next CALL frame. Always optional. */
+  public static final int IDEMPOTENCY_KEY = 18;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 

@@ -28,6 +28,7 @@ final class MeshCollector implements MultiCollector {
             metrics.sources().read(MetricSource.CALLERS),
             metrics.sources().read(MetricSource.EXTERNAL_SERVICES)));
     families.addAll(HedgeFamilies.of(metrics.sources().read(MetricSource.HEDGES)));
+    families.addAll(IdempotencyFamilies.of(metrics.idempotency()));
     families.addAll(QuotaFamilies.of(metrics.sources().read(MetricSource.QUOTAS)));
     families.addAll(HostFamilies.of(metrics.instances(), metrics.hostRejections()));
     families.addAll(ServedFamilies.of(metrics.sources().read(MetricSource.SERVER_LIMITS)));

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.util.Map;
 
 /** Describes the common request and response headers. */
@@ -9,6 +10,8 @@ final class OpenApiHeaders {
   private static final String TRACE = "^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$";
   private static final String TRACE_EXAMPLE =
       "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   private OpenApiHeaders() {}
 
@@ -68,6 +71,27 @@ final class OpenApiHeaders {
         .map(Map.Entry::getKey)
         .filter(name -> !route.bindsHeader(name))
         .forEach(name -> parameters.add(JsonTrees.ref("parameters", name)));
+    if (!route.bindsHeader(IDEMPOTENCY_KEY)) {
+      route
+          .operation()
+          .idempotencyKeyRetention()
+          .ifPresent(retention -> parameters.add(idempotencyKey(retention)));
+    }
+  }
+
+  /** Describes the header without an example, which tools would send with every request. */
+  private static ObjectNode idempotencyKey(Duration retention) {
+    ObjectNode parameter =
+        JsonTrees.object("name", IDEMPOTENCY_KEY)
+            .put("in", "header")
+            .put(
+                "description",
+                "A unique value, such as a UUID, that makes it safe to repeat the request. For "
+                    + retention.toSeconds()
+                    + " seconds, a request with the same key receives the first response instead of"
+                    + " running again.");
+    parameter.set("schema", stringSchema("^[!-~]([ -~]{0,253}[!-~])?$"));
+    return parameter.put("required", false);
   }
 
   /** Returns the shared definitions of the response headers, for {@code components/headers}. */

@@ -38,6 +38,12 @@ final class ProblemResponses {
   private static final Set<FailureCode> BODY_CODES =
       EnumSet.of(FailureCode.BODY_TOO_LARGE, FailureCode.BODY_TIMEOUT, FailureCode.MEDIA_TYPE);
 
+  private static final Set<FailureCode> DEDUPLICATION_CODES =
+      EnumSet.of(
+          FailureCode.IDEMPOTENCY_KEY_REUSED,
+          FailureCode.IDEMPOTENCY_KEY_IN_USE,
+          FailureCode.REPLY_LOST);
+
   private final boolean secured;
   private final TreeMap<String, ObjectNode> definitions = new TreeMap<>();
 
@@ -94,6 +100,9 @@ final class ProblemResponses {
 
   private boolean canOccur(FailureCode code, ApiRoute route) {
     boolean streams = route.operation().streamsReply() || route.operation().streamsArgument();
+    if (DEDUPLICATION_CODES.contains(code)) {
+      return route.operation().deduplicated();
+    }
     return switch (code.httpStatus()) {
       case 401, 403 -> secured;
       case 499 -> false;

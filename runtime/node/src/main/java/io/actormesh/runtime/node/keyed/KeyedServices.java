@@ -1,10 +1,7 @@
 package io.actormesh.runtime.node.keyed;
 
-import io.actormesh.runtime.node.events.NodeConsumers;
-import java.util.HashMap;
 import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
 
-import io.actormesh.runtime.events.topic.TopicProtocol;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.NodeEntry;
@@ -16,6 +13,7 @@ import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.keyed.KeyedSettings;
 import io.actormesh.runtime.host.keyed.PartitionOwnership;
@@ -26,8 +24,10 @@ import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.NodeClients;
 import io.actormesh.runtime.node.NodePlan;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -93,6 +93,7 @@ public final class KeyedServices {
   private final NodeClients clients;
   private final HostedHealth health;
   private final NodePersistence persistence;
+  private final NodeDeduplication deduplication;
   private final NodeConsumers consumers;
   private final BiConsumer<Duration, Runnable> timer;
   private final MajorityLease lease;
@@ -112,6 +113,7 @@ public final class KeyedServices {
       NodeClients clients,
       HostedHealth health,
       NodePersistence persistence,
+      NodeDeduplication deduplication,
       NodeConsumers consumers,
       BiConsumer<Duration, Runnable> timer) {
     this.system = system;
@@ -121,6 +123,7 @@ public final class KeyedServices {
     this.clients = clients;
     this.health = health;
     this.persistence = persistence;
+    this.deduplication = deduplication;
     this.consumers = consumers;
     this.timer = timer;
     this.lease = membership.lease();
@@ -166,7 +169,8 @@ public final class KeyedServices {
     services.put(name, service);
     clients.reminders().addSender(serviceClients.client(hosting.contract()), placement, ownership);
     persistence.serveEntities(hosting, serviceClients, ownership);
-    attributes.setPartitionLabels(name, () -> labels(name, local));
+    attributes.setPartitionLabels(
+        name, () -> NodeDeduplication.withLabel(hosting.contract(), labels(name, local)));
     watch();
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     return CompletableFuture.runAsync(
@@ -181,8 +185,14 @@ public final class KeyedServices {
                     persistence.health().database(),
                     () -> registry.publish(attributes::applyTo)))
         .thenCompose(
-            prepared ->
-                host.hostKeyed(hosting.contract(), ownership, factory(hosting, serviceClients)))
+            prepared -> deduplication.prepare(hosting.contract(), factory(hosting, serviceClients)))
+        .thenCompose(
+            deduplicated ->
+                host.hostKeyed(
+                    hosting.contract(),
+                    ownership,
+                    factory(hosting, serviceClients),
+                    deduplicated.orElse(null)))
         .thenApplyAsync(
             hosted -> {
               KeyedCompatibilityCheck.check(

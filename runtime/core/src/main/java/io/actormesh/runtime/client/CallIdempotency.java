@@ -1,0 +1,104 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.router.Endpoint;
+import io.actormesh.router.keyed.DeduplicatedOperations;
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.Started;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The idempotency key of a call, and the rules for the endpoints that may receive it. Attempts run
+ * sequentially, because calls to keyed services are not hedged.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class CallIdempotency {
+
+  private final Call<?> call;
+
+  /** The delivery that assigns the key, or null if the key is known from the start. */
+  private final @Nullable IdempotencyScope scope;
+
+  private volatile @Nullable String key;
+
+  /** Whether the endpoint of the latest attempt deduplicates the operation. */
+  private volatile boolean honored;
+
+  CallIdempotency(Call<?> call, @Nullable String key, @Nullable IdempotencyScope scope) {
+    this.call = call;
+    this.key = key;
+    this.scope = scope;
+  }
+
+  /** Returns the key. The key of a delivery's call is null until {@link #admit} has assigned it. */
+  @Nullable String key() {
+    return key;
+  }
+
+  void assign(String newKey) {
+    key = newKey;
+  }
+
+  /** Returns whether the call can be retried even if its latest attempt has started. */
+  public boolean protectsRetry() {
+    return honored;
+  }
+
+  /** Fails the call if its operation is not deduplicated. Returns whether the call was failed. */
+  public boolean rejectIfNotDeduplicated() {
+    if (call.target.operation().deduplicated()) {
+      return false;
+    }
+    call.fail(
+        FailureCode.BAD_REQUEST,
+        Started.NO,
+        "The call has an idempotency key, but the operation is not deduplicated (expected: an"
+            + " operation that the contract declares with deduplicated(retention), or a call"
+            + " without a key).",
+        null);
+    return true;
+  }
+
+  /**
+   * Returns whether the next attempt may be sent to the endpoint, and fails the call otherwise. An
+   * endpoint that ignores keys may receive only a call whose caller does not rely on a key, and
+   * that has not started anywhere.
+   */
+  public boolean admit(Endpoint endpoint) {
+    Map<String, String> labels = endpoint.info().labels();
+    honored = DeduplicatedOperations.contains(labels, call.operation());
+    if (honored) {
+      if (scope != null) {
+        String partitions = labels.getOrDefault(HeldPartitions.LABEL, "");
+        scope.assignKeys(call, partitions.substring(0, Math.max(0, partitions.indexOf(';'))));
+      }
+      return true;
+    }
+    String current = key;
+    if (current == null || !IdempotencyKeys.isForCall(current)) {
+      call.fail(
+          FailureCode.INCOMPATIBLE,
+          Started.NO,
+          "The call has an idempotency key, but endpoint "
+              + endpoint.label()
+              + " does not deduplicate the operation. Update all nodes that host the service to"
+              + " the contract that declares the operation deduplicated.",
+          null);
+      return false;
+    }
+    AttemptFailure last = call.history.lastFailure();
+    if (last == null
+        || call.policy.idempotent()
+        || call.history.started(Started.NO) == Started.NO) {
+      return true;
+    }
+    String reason = "endpoint " + endpoint.label() + " does not deduplicate the operation";
+    call.fail(last.withNoRetryReason(reason).toFailure(call));
+    return false;
+  }
+}

@@ -1,0 +1,117 @@
+package io.actormesh.runtime.host.dedup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.state.IdempotencyStore;
+import io.actormesh.runtime.state.IdempotencyStore.Found;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import io.actormesh.runtime.state.IdempotencyStore.Status;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The reply of a first call, which is sent after it has been stored. This class is thread-safe. */
+final class HeldReply {
+
+  private final Deduplication service;
+  private final KeyedRequest request;
+  private final Object message;
+
+  /** The entry with the encoded reply, or null if the reply cannot be encoded. */
+  private final @Nullable KeyEntry entry;
+
+  private @Nullable Object duplicate;
+  private boolean sent;
+
+  HeldReply(Deduplication service, KeyedRequest request, Object message) {
+    this.service = service;
+    this.request = request;
+    this.message = message;
+    this.entry = encode(service, request, message);
+  }
+
+  private static @Nullable KeyEntry encode(
+      Deduplication service, KeyedRequest request, Object message) {
+    try {
+      return request
+          .operation()
+          .withReply(request.entry(), message, request.call().maxReplyBytes());
+    } catch (RuntimeException | StackOverflowError e) {
+      request.operation().counters().recordUnstoredReply();
+      service.warn("encode a reply to a deduplicated call", e);
+      return null;
+    }
+  }
+
+  /**
+   * Keeps a second reply, so that it is reported after the first. Returns false if it is too late.
+   */
+  synchronized boolean addDuplicate(Object second) {
+    duplicate = second;
+    return !sent;
+  }
+
+  /**
+   * Stores the reply and completes the call. The caller gets the reply even if it cannot be stored.
+   *
+   * @param hasEntry whether the key has committed with events
+   * @param onStored receives the outcome for waiting repeats before the call completes, or null if
+   *     there is neither a reply nor an entry
+   */
+  void storeAndSend(boolean hasEntry, Consumer<@Nullable KeyEntry> onStored) {
+    var unused =
+        store(hasEntry)
+            .whenComplete(
+                (other, failure) -> {
+                  if (failure != null) {
+                    request.operation().counters().recordUnstoredReply();
+                    service.warn("store a reply to a deduplicated call", failure);
+                  } else if (other.isPresent()) {
+                    onStored.accept(other.get());
+                    request.answerFrom(other.get());
+                    return;
+                  }
+                  onStored.accept(entry == null && hasEntry ? request.entry() : entry);
+                  send();
+                });
+  }
+
+  /** Writes the entry. The result is the entry of another execution that has committed first. */
+  private CompletionStage<Optional<KeyEntry>> store(boolean hasEntry) {
+    IdempotencyStore store = service.store();
+    if (entry != null && hasEntry) {
+      return store.update(entry).thenApply(updated -> Optional.empty());
+    }
+    // A stored error would fail every redelivery of the event, even after its cause has been fixed.
+    boolean skipped =
+        entry == null || (entry.status() == Status.REJECTED && request.isForDelivery());
+    if (skipped) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    KeyEntry replied = requireNonNull(entry);
+    return store
+        .insert(replied, request.retention())
+        .thenCompose(
+            inserted ->
+                inserted
+                    ? CompletableFuture.completedFuture(Optional.<Found>empty())
+                    : store.find(replied.id()))
+        .thenApply(
+            found -> found.map(Found::entry).filter(first -> first.owner() != replied.owner()));
+  }
+
+  private void send() {
+    Object copy = entry == null ? null : request.operation().reply(entry);
+    request.call().complete(copy == null ? message : copy);
+    Object second;
+    synchronized (this) {
+      sent = true;
+      second = duplicate;
+    }
+    if (second != null) {
+      request.call().complete(second);
+    }
+  }
+}

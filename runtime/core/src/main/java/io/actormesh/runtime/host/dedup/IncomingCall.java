@@ -1,0 +1,118 @@
+package io.actormesh.runtime.host.dedup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.state.IdempotencyStore;
+import io.actormesh.runtime.state.IdempotencyStore.Found;
+import io.actormesh.runtime.state.IdempotencyStore.KeyId;
+import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call with an idempotency key, until it is known to be either the first call or a repeat. Its
+ * methods run on the entity's thread.
+ */
+public final class IncomingCall {
+
+  private final Deduplication service;
+  private final KeyedRequest request;
+
+  /** The lookup, which has completed whenever the entity's thread reads it, or null. */
+  private @Nullable CompletableFuture<Optional<Found>> lookup;
+
+  IncomingCall(Deduplication service, KeyedRequest request) {
+    this.service = service;
+    this.request = request;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Calls have no equality other than their identity.
+  public boolean isFor(HostedCall<?> call) {
+    return request.call() == call;
+  }
+
+  /**
+   * Takes over the call if it is known to be a repeat, or if its lookup has failed. Returns false
+   * if the call has to be looked up or run.
+   */
+  public boolean answerIfRepeat() {
+    FirstCall first = service.inProgress().get(request.entry().id());
+    if (first != null && first.join(request)) {
+      renew();
+      return true;
+    }
+    Optional<Found> found;
+    try {
+      found = lookup == null ? Optional.empty() : lookup.getNow(Optional.empty());
+    } catch (CompletionException e) {
+      service.warn("look up an idempotency key", requireNonNull(e.getCause()));
+      request.fail(
+          Result.LOOKUP_FAILED,
+          RefusalReason.STATE_UNAVAILABLE,
+          "the idempotency key could not be looked up; see the serving node's log for details");
+      return true;
+    }
+    if (found.isPresent()) {
+      renew();
+      request.answerFrom(found.get().entry());
+    }
+    return found.isPresent();
+  }
+
+  /** Keeps the key of a consumer's call for as long as its event is redelivered. */
+  private void renew() {
+    if (request.isForDelivery()) {
+      var unused =
+          service
+              .store()
+              .renew(request.entry().id(), request.retention())
+              .whenComplete(
+                  (renewed, failure) -> {
+                    if (failure != null) {
+                      service.warn("renew an idempotency key", failure);
+                    }
+                  });
+    }
+  }
+
+  /**
+   * Returns whether the database may contain the key. The first attempt of a call with a random key
+   * skips the lookup. If its retry has overtaken it, the primary key rejects its write.
+   */
+  public boolean needsLookup() {
+    boolean isNew =
+        IdempotencyKeys.isForCall(request.key()) && request.call().context().attempt() == 1;
+    return lookup == null && !(isNew && service.store().isReady());
+  }
+
+  /** Starts the lookup, and runs {@code onCompleted} on any thread when it has ended. */
+  public void lookUp(Runnable onCompleted) {
+    IdempotencyStore store = service.store();
+    KeyId id = request.entry().id();
+    boolean expires = !IdempotencyKeys.isSupplied(request.key());
+    lookup =
+        store
+            .find(id)
+            .thenCompose(
+                found ->
+                    expires && found.filter(Found::expired).isPresent()
+                        ? store.deleteIfExpired(id).thenApply(deleted -> Optional.<Found>empty())
+                        : CompletableFuture.completedFuture(found))
+            .toCompletableFuture();
+    var unused = lookup.whenComplete((found, failure) -> onCompleted.run());
+  }
+
+  /** Registers the call as the first one with its key. The behavior must receive it next. */
+  public void begin(EntityCalls entity) {
+    FirstCall first = new FirstCall(service, entity, request);
+    request.operation().counters().record(Result.EXECUTED);
+    request.call().setGuard(first);
+    service.inProgress().put(request.entry().id(), first);
+    entity.handle(first);
+  }
+}

@@ -1,0 +1,75 @@
+package io.actormesh.runtime.host.dedup;
+
+import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import io.actormesh.runtime.state.IdempotencyStore.Status;
+import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
+import io.actormesh.throttle.Limiter;
+import java.time.Duration;
+
+/**
+ * A call with an idempotency key.
+ *
+ * @param entry the entry that represents the call if it is the first one with its key
+ */
+record KeyedRequest(
+    HostedCall<?> call,
+    DeduplicatedOperation operation,
+    String key,
+    KeyEntry entry,
+    Duration retention) {
+
+  boolean isForDelivery() {
+    return IdempotencyKeys.isForDelivery(key);
+  }
+
+  /** Fails the call if the first call had a different message. Returns whether it was failed. */
+  boolean rejectIfDifferent(KeyEntry first) {
+    if (first.fingerprint().isEmpty() || first.fingerprint().equals(entry.fingerprint())) {
+      return false;
+    }
+    fail(
+        Result.KEY_REUSED,
+        RefusalReason.IDEMPOTENCY_KEY_REUSED,
+        "the message differs from that of the first call with this idempotency key; the call did"
+            + " not run");
+    return true;
+  }
+
+  /** Completes the call with the outcome of the first call. */
+  void answerFrom(KeyEntry first) {
+    if (rejectIfDifferent(first)) {
+      return;
+    }
+    Object reply = operation.reply(first);
+    if (reply != null) {
+      operation.counters().record(Result.REPLAYED);
+      call.complete(reply);
+    } else if (first.status() == Status.POSSIBLY_APPLIED) {
+      failInUse(
+          "the entity persisted events while the first call with this idempotency key was"
+              + " unanswered, so that call may have taken effect; it was not run again");
+    } else {
+      fail(
+          Result.REPLY_LOST,
+          RefusalReason.REPLY_LOST,
+          first.status() == Status.APPLIED
+              ? "the first call with this idempotency key persisted its events, but no reply was"
+                  + " stored; it was not run again"
+              : "the stored reply of the first call with this idempotency key is incompatible with"
+                  + " the operation's current reply type; the call was not run again");
+    }
+  }
+
+  void failInUse(String detail) {
+    fail(Result.KEY_IN_USE, RefusalReason.IDEMPOTENCY_KEY_IN_USE, detail);
+  }
+
+  void fail(Result result, RefusalReason reason, String detail) {
+    operation.counters().record(result);
+    call.fail(Refusal.of(reason, detail), Limiter.Outcome.IGNORED);
+  }
+}

@@ -1,0 +1,154 @@
+package io.actormesh.state;
+
+/**
+ * The schema and the statements of the table of idempotency keys. In a PostgreSQL statement that
+ * handles several entries, each parameter is an array; H2 runs its statement once per entry.
+ */
+final class IdempotencySql {
+
+  static final String TABLE = "actormesh_idempotency_key";
+
+  /** The format of a row, which covers its status codes, its fingerprint and its reply encoding. */
+  static final int FORMAT = 1;
+
+  private static final String SCHEMA =
+      """
+      CREATE TABLE actormesh_idempotency_key (
+        persistence_id VARCHAR(255) NOT NULL,
+        key_hash BYTEA NOT NULL,
+        format INTEGER NOT NULL,
+        owner BIGINT NOT NULL,
+        fingerprint BYTEA NOT NULL,
+        status INTEGER NOT NULL,
+        reply BYTEA NOT NULL,
+        expires TIMESTAMP WITH TIME ZONE NOT NULL,
+        PRIMARY KEY (persistence_id, key_hash)
+      );
+      CREATE INDEX actormesh_idempotency_key_expires ON actormesh_idempotency_key (expires);
+      """;
+
+  private static final String BY_ID = " WHERE persistence_id = ? AND key_hash = ?";
+  private static final String COLUMNS =
+      "(persistence_id, key_hash, format, owner, fingerprint, status, reply, expires)";
+
+  private static final String POSTGRESQL_INSERT =
+      "INSERT INTO "
+          + TABLE
+          + " AS t "
+          + COLUMNS
+          + """
+           SELECT id, hash, format, owner, fingerprint, status, reply, now() + millis * INTERVAL '1 ms'
+            FROM unnest([varchar], [bytea], [int], [bigint], [bytea], [int], [bytea], [bigint])
+              AS e(id, hash, format, owner, fingerprint, status, reply, millis)
+            ON CONFLICT (persistence_id, key_hash)
+          """;
+
+  private static final String H2_MERGE =
+      "MERGE INTO "
+          + TABLE
+          + """
+           t USING (VALUES (CAST(? AS VARCHAR), CAST(? AS VARBINARY), CAST(? AS INT),
+              CAST(? AS BIGINT), CAST(? AS VARBINARY), CAST(? AS INT), CAST(? AS VARBINARY),
+              CAST(? AS BIGINT))) e(id, hash, format, owner, fingerprint, status, reply, millis)
+            ON t.persistence_id = e.id AND t.key_hash = e.hash
+            WHEN NOT MATCHED THEN INSERT
+          """
+          + COLUMNS
+          + """
+           VALUES (e.id, e.hash, e.format, e.owner, e.fingerprint, e.status, e.reply,
+              DATEADD(MILLISECOND, e.millis, CURRENT_TIMESTAMP))
+          """;
+
+  /**
+   * The statement that commits a key with events. If another execution owns the key, it sets the
+   * owner to null, so that the whole write fails with a constraint violation.
+   */
+  static final ExtraRow.Statement WRITE =
+      new ExtraRow.Statement(
+          POSTGRESQL_INSERT
+              + " DO UPDATE SET status = excluded.status, owner = CASE WHEN t.owner ="
+              + " excluded.owner THEN t.owner END",
+          H2_MERGE
+              + " WHEN MATCHED THEN UPDATE SET status = e.status, owner = CASE WHEN t.owner ="
+              + " e.owner THEN t.owner END");
+
+  static final String ERASE = "DELETE FROM " + TABLE + " WHERE persistence_id = ?";
+  static final String DELETE_IF_EXPIRED =
+      "DELETE FROM " + TABLE + BY_ID + " AND expires <= CURRENT_TIMESTAMP";
+
+  private static final String SELECT =
+      "SELECT persistence_id, key_hash, format, owner, fingerprint, status, reply, expires <="
+          + " CURRENT_TIMESTAMP FROM "
+          + TABLE;
+
+  private final boolean postgresql;
+
+  IdempotencySql(Database database) {
+    this.postgresql = database == Database.POSTGRESQL;
+  }
+
+  /** Returns the script that creates the table, or an empty string for an unsupported database. */
+  static String schema(Database database) {
+    return switch (database) {
+      case POSTGRESQL -> SCHEMA;
+      case H2 -> SCHEMA.replace("BYTEA", "VARBINARY");
+      default -> "";
+    };
+  }
+
+  /** Returns whether the statements take arrays. */
+  boolean batches() {
+    return postgresql;
+  }
+
+  String find() {
+    // The LIMIT makes PostgreSQL use the primary key for each ID, even if it planned the query
+    // while
+    // the table was empty.
+    return postgresql
+        ? SqlTemplate.expandArrays(
+            "SELECT t.* FROM unnest([varchar], [bytea]) AS e(id, hash) CROSS JOIN LATERAL ("
+                + SELECT
+                + " WHERE persistence_id = e.id AND key_hash = e.hash LIMIT 1) t")
+        : SELECT + BY_ID;
+  }
+
+  /** Returns the statement that inserts absent entries. PostgreSQL's returns their owners. */
+  String insert() {
+    return postgresql
+        ? SqlTemplate.expandArrays(POSTGRESQL_INSERT + " DO NOTHING RETURNING owner")
+        : H2_MERGE;
+  }
+
+  /** Returns the statement that sets the status and the reply, given the owner and the ID. */
+  String update() {
+    return postgresql
+        ? SqlTemplate.expandArrays(
+            """
+            UPDATE actormesh_idempotency_key t SET status = e.status, reply = e.reply
+              FROM unnest([int], [bytea], [bigint], [varchar], [bytea]) AS e(status, reply, owner, id, hash)
+              WHERE t.owner = e.owner AND t.persistence_id = e.id AND t.key_hash = e.hash
+            """)
+        : "UPDATE "
+            + TABLE
+            + " SET status = ?, reply = ? WHERE owner = ? AND persistence_id = ? AND key_hash = ?";
+  }
+
+  String renew() {
+    String expires =
+        postgresql
+            ? "now() + ? * INTERVAL '1 ms'"
+            : "DATEADD(MILLISECOND, CAST(? AS BIGINT), CURRENT_TIMESTAMP)";
+    return "UPDATE " + TABLE + " SET expires = " + expires + BY_ID;
+  }
+
+  String deleteExpired() {
+    return postgresql
+        ? """
+        DELETE FROM actormesh_idempotency_key WHERE ctid = ANY (ARRAY(
+          SELECT ctid FROM actormesh_idempotency_key WHERE expires <= now()
+            ORDER BY expires LIMIT ? FOR UPDATE SKIP LOCKED))
+        """
+        : "DELETE FROM " + TABLE + " WHERE expires <= CURRENT_TIMESTAMP FETCH FIRST ? ROWS ONLY";
+  }
+}

@@ -1,0 +1,153 @@
+package io.actormesh.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.state.IdempotencyStore;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.state.IdempotencyTable.NewEntry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.jdbc.db.SlickExtension;
+import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
+
+/** An {@link IdempotencyStore} that uses the journal's connection pool. Thread-safe. */
+final class JdbcIdempotencyStore implements IdempotencyStore {
+
+  private final Tables tables;
+  private final Database database;
+  private final IdempotencySql sql;
+  private final IdempotencyWrites writes;
+  private final PooledStatements statements;
+  private final BatchedLookup<KeyId, Optional<Found>> lookups;
+  private final BatchedLookup<NewEntry, Boolean> inserts;
+  private final BatchedLookup<KeyEntry, KeyEntry> updates;
+  private volatile boolean ready;
+
+  private JdbcIdempotencyStore(ActorSystem<?> system, Database database, Tables tables) {
+    this.tables = tables;
+    this.database = database;
+    this.sql = new IdempotencySql(database);
+    this.writes = IdempotencyWrites.get(system.classicSystem());
+    this.statements =
+        new PooledStatements(
+            ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
+                .database(system.settings().config().getConfig("jdbc-journal"))
+                .database());
+    IdempotencyTable table = new IdempotencyTable(sql);
+    this.lookups = batched(table::find);
+    this.inserts = batched(table::insert);
+    this.updates = batched(table::update);
+  }
+
+  /** Implements {@link JdbcStateStore#idempotencyKeys}. */
+  static IdempotencyStore open(ActorSystem<?> system, String url, StateSettings settings) {
+    Database database = Database.of(url).orElseThrow();
+    if (IdempotencySql.schema(database).isEmpty()) {
+      throw new IllegalStateException(
+          "Deduplicated operations are not supported on the database "
+              + settings
+              + " (expected: PostgreSQL or H2). Change actormesh.state.url, or remove"
+              + " deduplicated(...) from the contract");
+    }
+    JdbcIdempotencyStore store =
+        new JdbcIdempotencyStore(system, database, new Tables(url, settings));
+    try (Connection connection = Connections.open(url, settings)) {
+      store.ensureTable(connection);
+    } catch (SQLException unreachable) {
+      // The node's database check reports the outage, and the first operation creates the table.
+    }
+    return store;
+  }
+
+  private void ensureTable(Connection connection) throws SQLException {
+    tables.create(connection, IdempotencySql.TABLE, IdempotencySql.schema(database));
+    ready = true;
+  }
+
+  private <K, V> BatchedLookup<K, V> batched(BatchedLookup.Query<K, V> query) {
+    return new BatchedLookup<>(
+        statements,
+        (connection, keys) -> withTable(connection, checked -> query.run(checked, keys)));
+  }
+
+  private <T> T withTable(Connection connection, PooledStatements.Work<T> work)
+      throws SQLException {
+    if (!ready) {
+      ensureTable(connection);
+    }
+    try {
+      return work.execute(connection);
+    } catch (SQLException e) {
+      if (SqlErrors.isMissingTable(e)) {
+        ready = false;
+      }
+      throw e;
+    }
+  }
+
+  private CompletionStage<Integer> run(String statement, Object... parameters) {
+    return statements.run(
+        connection ->
+            withTable(connection, checked -> Jdbc.update(checked, statement, parameters)));
+  }
+
+  @Override
+  public boolean isReady() {
+    return ready;
+  }
+
+  @Override
+  public void attach(ActorRef actor, Supplier<List<Write>> source) {
+    writes.attach(actor, source);
+  }
+
+  @Override
+  public void detach(ActorRef actor) {
+    writes.detach(actor);
+  }
+
+  @Override
+  public CompletionStage<Optional<Found>> find(KeyId id) {
+    return lookups.get(id);
+  }
+
+  @Override
+  public CompletionStage<Boolean> insert(KeyEntry entry, Duration retention) {
+    // H2 reports a concurrent insert of the same key as a constraint violation.
+    return inserts
+        .get(new NewEntry(entry, retention))
+        .exceptionallyCompose(
+            failure ->
+                SqlErrors.violatesConstraint(requireNonNull(failure.getCause()))
+                    ? CompletableFuture.completedFuture(false)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  @Override
+  public CompletionStage<?> update(KeyEntry entry) {
+    return updates.get(entry);
+  }
+
+  @Override
+  public CompletionStage<?> renew(KeyId id, Duration retention) {
+    return run(sql.renew(), retention.toMillis(), id.persistenceId(), id.digest().toArray());
+  }
+
+  @Override
+  public CompletionStage<?> deleteIfExpired(KeyId id) {
+    return run(IdempotencySql.DELETE_IF_EXPIRED, id.persistenceId(), id.digest().toArray());
+  }
+
+  @Override
+  public CompletionStage<Integer> deleteExpired(int limit) {
+    return run(sql.deleteExpired(), limit);
+  }
+}

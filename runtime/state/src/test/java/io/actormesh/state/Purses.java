@@ -1,0 +1,79 @@
+package io.actormesh.state;
+
+import static io.actormesh.state.Stages.get;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.state.Purse.Style;
+import io.actormesh.testkit.MeshCluster;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/** Helpers to start and call the {@link Purse} service. */
+final class Purses {
+
+  static final String SETTINGS =
+      "actormesh.services.purse.deadline = 30 s\nactormesh.ingress.max-deadline = 30 s\n";
+
+  private Purses() {}
+
+  static MeshCluster start(int nodes, String settings) {
+    return MeshCluster.builder()
+        .nodes(nodes)
+        .config(SETTINGS + settings)
+        .each(
+            (node, index) ->
+                node.host(Purse.CONTRACT, Purse.placement(), Purse::create).expose(Purse.CONTRACT))
+        .start();
+  }
+
+  static CompletionStage<Long> add(
+      ServiceClient<Purse.Command> client, String id, long cents, Style style) {
+    return client.askWithStatus(replyTo -> new Purse.Add(id, cents, style, Set.of(), replyTo));
+  }
+
+  static long balance(MeshNode node, String id) {
+    return get(node.client(Purse.CONTRACT).<Long>ask(replyTo -> new Purse.Get(id, replyTo)));
+  }
+
+  /** Returns a new key that the node holds, after waiting until it holds one. */
+  static String keyOn(MeshNode node) {
+    return await()
+        .atMost(60, SECONDS)
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> UUID.randomUUID().toString(), id -> holds(node, id));
+  }
+
+  private static boolean holds(MeshNode node, String id) {
+    Purse.Command get = new Purse.Get(id, node.system().ignoreRef());
+    return node.client(Purse.CONTRACT)
+        .explain(Purse.CONTRACT.operationOf(get), get, CallOptions.DEFAULT)
+        .route()
+        .picked()
+        .startsWith(node.name() + "/");
+  }
+
+  /** Waits until the keys have stopped moving, which is when all nodes hold equally many. */
+  static void awaitBalanced(MeshCluster mesh) {
+    await().atMost(90, SECONDS).until(() -> isBalanced(mesh));
+  }
+
+  private static boolean isBalanced(MeshCluster mesh) {
+    var held =
+        mesh.node(0).services().lookup("purse").stream()
+            .flatMap(
+                endpoint ->
+                    HeldPartitions.parse(endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+                        .stream())
+            .toList();
+    return held.size() == mesh.nodes().size()
+        && held.stream()
+            .allMatch(each -> each.held().cardinality() == each.partitions() / held.size());
+  }
+}
