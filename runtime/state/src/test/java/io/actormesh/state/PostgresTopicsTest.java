@@ -1,0 +1,29 @@
+package io.actormesh.state;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+
+/** Runs the tests of topics on a real PostgreSQL. */
+@Tag("extended")
+class PostgresTopicsTest extends TopicDeliveryContract {
+
+  private @Nullable PostgresServer database;
+
+  @Override
+  String startDatabase() throws Exception {
+    database = PostgresServer.start();
+    return database.url();
+  }
+
+  @Override
+  void stopDatabase() {
+    if (database != null) {
+      database.close();
+    }
+  }
+
+  @Override
+  String payloadText() {
+    return "encode(event_payload, 'escape')";
+  }
+}
