@@ -1,6 +1,5 @@
 package io.actormesh.runtime.events.topic;
 
-import io.actormesh.runtime.events.topic.TopicStorage.Cursor;
 import io.actormesh.runtime.events.topic.TopicStorage.Messages;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +23,7 @@ public final class Retention {
 
   private final InstantSource clock;
   private Instant lastScan = Instant.EPOCH;
-  private Optional<Cursor> cursor = Optional.empty();
+  private Optional<String> cursor = Optional.empty();
 
   public Retention(InstantSource clock) {
     this.clock = clock;
@@ -35,7 +34,7 @@ public final class Retention {
     Instant now = clock.instant();
     if (cursor.isEmpty() && !now.isBefore(lastScan.plus(retention.dividedBy(SCANS_PER_PERIOD)))) {
       lastScan = now;
-      cursor = Optional.of(Cursor.START);
+      cursor = Optional.of("");
     }
     while (cursor.isPresent() && clock.instant().isBefore(now.plus(STEP))) {
       cursor = messages.expire(cursor.get(), now.minus(retention), now.minus(PASSIVATED_AFTER));

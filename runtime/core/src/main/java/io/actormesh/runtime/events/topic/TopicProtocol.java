@@ -53,7 +53,7 @@ public final class TopicProtocol {
   /**
    * Registers the subscription of the calling service, unless it is registered already.
    *
-   * @param waitedMillis the time since the subscriber's first attempt
+   * @param waitedMillis the time since the subscriber's node began to start, or 0 for a renewal
    */
   public record Subscribe(
       String key,

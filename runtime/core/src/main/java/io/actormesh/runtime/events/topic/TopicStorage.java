@@ -11,13 +11,6 @@ import org.apache.pekko.actor.typed.Behavior;
  */
 public interface TopicStorage {
 
-  /** The position of a message in the order in which {@link Messages#expire} scans a topic. */
-  record Cursor(String persistenceId, long sequenceNumber) {
-
-    /** The position before the first message. */
-    public static final Cursor START = new Cursor("", 0);
-  }
-
   /** The stored messages of one topic. All methods block, and throw if the database fails. */
   interface Messages {
 
@@ -27,12 +20,13 @@ public interface TopicStorage {
     /**
      * Scans one batch of messages, and deletes the expired ones that no subscription still needs.
      *
+     * @param afterKey the result of the previous batch, or an empty string for the first batch
      * @param cutoff the time before which a message has expired
      * @param idleCutoff the time before which the last message of a key must have been stored to be
      *     deleted. A running entity needs that row in order to continue its sequence
      * @return the position from which to continue, or empty if the scan is complete
      */
-    Optional<Cursor> expire(Cursor after, Instant cutoff, Instant idleCutoff);
+    Optional<String> expire(String afterKey, Instant cutoff, Instant idleCutoff);
   }
 
   /** Returns the behavior of the entity that stores the messages of one key. */

@@ -81,7 +81,7 @@ final class HostedTopic {
   }
 
   private CompletionStage<Done> register(String name, Subscribe request) {
-    Instant firstAttempt = node.clock().instant().minusMillis(request.waitedMillis());
+    Instant waitingSince = node.clock().instant().minusMillis(request.waitedMillis());
     return CompletableFuture.supplyAsync(
         () -> {
           StateDatabase database = node.database().get().orElseThrow();
@@ -91,7 +91,7 @@ final class HostedTopic {
           boolean fromBeginning =
               store.find(name).isEmpty()
                   && (request.fromBeginning()
-                      || !storage.messages(database, topic.name()).anyStoredBy(firstAttempt));
+                      || !storage.messages(database, topic.name()).anyStoredBy(waitingSince));
           EventSource source =
               new EventSource(
                   topic.name(), TopicProtocol.idPrefix(topic.name()), node.partitions());

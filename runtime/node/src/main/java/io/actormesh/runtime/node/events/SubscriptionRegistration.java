@@ -34,7 +34,7 @@ final class SubscriptionRegistration {
   private final ServiceClient<TopicProtocol.Command> topic;
   private final Ticker ticker;
   private final CompletableFuture<Done> firstAttempt = new CompletableFuture<>();
-  private volatile long waitingSinceNanos;
+  private final long waitingSinceNanos;
   private volatile boolean registered;
   private volatile @Nullable String problem;
 
@@ -42,6 +42,7 @@ final class SubscriptionRegistration {
     this.subscription = subscription;
     this.node = node;
     this.ticker = node.ticker();
+    this.waitingSinceNanos = ticker.nowNanos();
     this.topic =
         node.clients()
             .forService(subscription.subscriber().name())
@@ -50,7 +51,6 @@ final class SubscriptionRegistration {
 
   /** Starts registering. The stage completes after the first attempt, even if that fails. */
   CompletionStage<Done> start() {
-    waitingSinceNanos = ticker.nowNanos();
     attempt();
     return firstAttempt;
   }
