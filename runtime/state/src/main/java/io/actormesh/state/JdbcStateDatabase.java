@@ -36,6 +36,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final Database database;
   private final Tables tables;
   private final EntityTables entities;
+  private final SqlTemplate journal;
   private final List<WriteExtension> extensions;
   private final ConsumerErasure consumerErasure;
   private final CommitListeners listeners;
@@ -58,7 +59,7 @@ final class JdbcStateDatabase implements StateDatabase {
     this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
     this.extensions = WriteExtension.all(system.classicSystem());
     this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
-    SqlTemplate journal = ConsumerSchema.journal(config);
+    this.journal = ConsumerSchema.journal(config);
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
     this.listeners = CommitListeners.of(system.classicSystem());
@@ -184,7 +185,12 @@ final class JdbcStateDatabase implements StateDatabase {
     return CollectionConverters.asJava(adapter.fromJournal(event, adapterManifest).events());
   }
 
-  private <T> T run(Work<T> work) {
+  /** Returns the journal rows of a topic, without accessing the database. */
+  TopicTable topic(String name) {
+    return new TopicTable(this, journal, name);
+  }
+
+  <T> T run(Work<T> work) {
     try (Connection connection = pool.getConnection()) {
       return work.execute(connection);
     } catch (SQLException e) {

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import com.typesafe.config.Config;
 import io.actormesh.state.JournalTable.Recovery;
 import io.actormesh.state.ReadAhead.Page;
@@ -49,9 +50,11 @@ public final class PostgresJournal extends BatchingJournal {
 
   @Override
   Future<Object> readHighestSequenceNr(String id, long from) {
+    // The entities of topics replay nothing, so their first page is left empty.
+    long start = id.startsWith(TopicProtocol.ID_PREFIX) ? Long.MAX_VALUE : from + 1;
     return PooledStatements.asScala(
         firstPages
-            .get(new Recovery(id, from + 1))
+            .get(new Recovery(id, start))
             .thenApply(
                 firstPage -> {
                   // Cache the first page of events, because Pekko's next request will be to replay

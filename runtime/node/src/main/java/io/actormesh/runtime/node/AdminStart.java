@@ -70,6 +70,7 @@ final class AdminStart implements AdminPort {
     checks.addWarningSource("state", node.stateHealth()::warnings);
     checks.addWarningSource("consumers", node.consumers()::warnings);
     checks.addWarningSource("views", node.views()::warnings);
+    checks.addWarningSource("topics", node.plan().topics()::warnings);
     checks.addWarningSource("policies", node.controller()::warnings);
     checks.addWarningSource("services", node.health()::warnings);
     checks.addWarningSource("node", node.vitals()::warnings);

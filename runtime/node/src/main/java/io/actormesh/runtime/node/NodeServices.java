@@ -1,5 +1,11 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.TopicEnvironment;
+import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.node.events.NodeConsumers;
+import io.actormesh.runtime.node.events.NodeViews;
+import io.actormesh.runtime.view.LocalViews;
+import java.time.Duration;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -114,6 +120,20 @@ final class NodeServices {
           NodeSystem.clock(),
           node::schedule);
     }
+    plan.topics()
+        .bind(
+            new TopicEnvironment(
+                nodeClients,
+                consumers,
+                persistence.health()::database,
+                network.membership().registry()::snapshot,
+                plan.application().getInt("actormesh.keyed.partitions"),
+                node.actors().dispatchers().lookup(DispatcherSelector.blocking()),
+                node::schedule,
+                node.ticker(),
+                NodeSystem.clock(),
+                state::isLeaving),
+            plan.hostings());
     this.health =
         started.add(
             "health checks",

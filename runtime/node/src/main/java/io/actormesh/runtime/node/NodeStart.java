@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.Registry;
@@ -116,7 +117,8 @@ final class NodeStart {
         .thenCompose(synced -> runStep("prepare the views", node::startViews))
         .thenCompose(prepared -> runStep("start the hosted services", node.hosting()::hostPlanned))
         .thenCompose(hosted -> runStep("wait for new views", node.views()::awaitShortBuilds))
-        .thenCompose(built -> startGuardian())
+        .thenCompose(built -> startTopics())
+        .thenCompose(subscribed -> startGuardian())
         // Wait for the first health check results, so that a started node reports the actual health
         // of its services.
         .thenCompose(started -> runStep("run the health checks", node.health()::whenChecked))
@@ -179,6 +181,13 @@ final class NodeStart {
         formation.method().describe(),
         formation.joinTimeout());
     return joined;
+  }
+
+  private CompletionStage<Done> startTopics() {
+    NodeTopics topics = node.plan().topics();
+    return topics.isEmpty()
+        ? CompletableFuture.completedFuture(Done.getInstance())
+        : runStep("register the subscriptions", topics::start);
   }
 
   private CompletionStage<Done> startGuardian() {

@@ -28,6 +28,10 @@ public final class TopicFailures {
         + " MESH_SERVICES if that is set.";
   }
 
+  static boolean isReplyLost(Throwable failure) {
+    return failure instanceof MeshFailure mesh && mesh.code().code().equals("MESH-REPLY-LOST");
+  }
+
   /** Returns the failure that a publisher receives. */
   static Throwable ofPublish(Throwable failure) {
     if (failure instanceof MeshFailure mesh && mesh.code() == FailureCode.REJECTED) {

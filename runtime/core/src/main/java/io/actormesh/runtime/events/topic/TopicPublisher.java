@@ -78,8 +78,9 @@ public final class TopicPublisher<T> implements Publisher<T> {
     var unusedReply =
         call.whenComplete(
             (done, failure) -> {
-              if (failure == null) {
-                result.complete(done);
+              // A lost reply means that an earlier attempt has stored the message.
+              if (failure == null || TopicFailures.isReplyLost(failure)) {
+                result.complete(Done.getInstance());
               } else {
                 result.completeExceptionally(TopicFailures.ofPublish(failure));
               }

@@ -117,6 +117,11 @@ public final class NodeTopics {
         .completeOnTimeout(Done.getInstance(), REGISTRATION_WAIT_SECONDS, TimeUnit.SECONDS);
   }
 
+  /** Returns whether this node has neither a topic nor a subscription. */
+  public boolean isEmpty() {
+    return hosted.isEmpty() && registrations.isEmpty();
+  }
+
   /** Returns the current problems of the topics and subscriptions. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();

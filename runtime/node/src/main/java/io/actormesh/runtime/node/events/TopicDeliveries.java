@@ -8,7 +8,6 @@ import io.actormesh.runtime.events.topic.RelayProtocol;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +23,7 @@ final class TopicDeliveries {
 
   private final String topic;
   private final TopicEnvironment node;
-  private final Set<String> running = new HashSet<>();
+  private final Map<String, CompletableFuture<?>> running = new HashMap<>();
   private final Map<String, CompletableFuture<?>> stopping = new HashMap<>();
 
   /** The contracts by subscription. They are reused, because the node caches a client for each. */
@@ -41,20 +40,22 @@ final class TopicDeliveries {
         registry.services().stream()
             .filter(service -> RelayProtocol.isSubscriptionName(service, topic))
             .collect(Collectors.toSet());
-    for (String name : List.copyOf(running)) {
+    for (String name : List.copyOf(running.keySet())) {
       if (!relays.contains(name)) {
         running.remove(name);
         stopping.put(name, node.consumers().stop(name).toCompletableFuture());
       }
     }
+    // A consumer that failed to start has logged the reason, and is started again.
+    running.values().removeIf(CompletableFuture::isCompletedExceptionally);
     stopping.values().removeIf(CompletableFuture::isDone);
-    if (running.containsAll(relays)) {
+    if (running.keySet().containsAll(relays)) {
       return;
     }
     for (RegisteredConsumer consumer : store.consumers()) {
       String name = consumer.name();
       boolean needed = consumer.source().service().equals(topic) && relays.contains(name);
-      if (needed && !running.contains(name) && !stopping.containsKey(name)) {
+      if (needed && !running.containsKey(name) && !stopping.containsKey(name)) {
         start(name);
       }
     }
@@ -66,7 +67,7 @@ final class TopicDeliveries {
     // The subscription is already registered, so the starting point has no effect.
     ConsumerSettings settings =
         ConsumerSettings.builtIn(name, topic, false).withTimeout(RelayProtocol.TIMEOUT);
-    var unused = node.consumers().add(settings, processor);
-    running.add(name);
+    CompletableFuture<?> added = node.consumers().add(settings, processor).toCompletableFuture();
+    running.put(name, added);
   }
 }
