@@ -87,7 +87,7 @@ final class JdbcViewStore implements ViewStore {
     ViewScan scan = new ViewScan(schema, table, query);
     return run(
         connection ->
-            Jdbc.query(connection, scan.sql(), JdbcViewStore::toRow, scan.parameters().toArray()));
+            scan.run(connection, "", JdbcViewStore::toRow));
   }
 
   private static ViewRow toRow(ResultSet row) throws SQLException {

@@ -3,6 +3,10 @@ package io.actormesh.state;
 import io.actormesh.runtime.state.view.RowQuery;
 import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.runtime.state.view.ViewTable.Column;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -13,9 +17,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The rows after a position are not a single range for the query planner, because comparisons
  * with null are unknown. The statement is therefore a union of simple ranges, each of which reads at
- * most one page from the index. The cost of a page does not depend on its position or on ties.
+ * most one page from the index. On PostgreSQL, the cost of a page depends neither on its position nor
+ * on ties. H2 also steps over the index entries that tie with the position or are null.
  */
 final class ViewScan {
+
+  /**
+   * The statement that makes PostgreSQL read an index in its order. If the statistics underestimate
+   * the matching rows, as they do after a build, it would otherwise read and sort all of them. The
+   * settings last for the implicit transaction of both statements. JIT compilation is disabled
+   * because the cost penalty of a remaining sort would trigger it.
+   */
+  private static final String PREFER_INDEX_ORDER =
+      "SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true); ";
 
   private final ViewSchema schema;
   private final ViewTable table;
@@ -43,8 +57,34 @@ final class ViewScan {
     }
   }
 
-  /** Returns the statement, whose first columns are the key, the sequence number and the row. */
-  String sql() {
+  /**
+   * Runs the statement, whose first columns are the key, the sequence number and the row.
+   *
+   * @param prefix an empty string, or the EXPLAIN keywords
+   */
+  <T> List<T> run(Connection connection, String prefix, Jdbc.RowReader<T> reader)
+      throws SQLException {
+    if (!schema.isPostgres()) {
+      return Jdbc.query(connection, prefix + sql(), reader, parameters.toArray());
+    }
+    try (PreparedStatement statement =
+        connection.prepareStatement(PREFER_INDEX_ORDER + prefix + sql())) {
+      for (int i = 0; i < parameters.size(); i++) {
+        statement.setObject(i + 1, parameters.get(i));
+      }
+      statement.execute();
+      statement.getMoreResults();
+      List<T> result = new ArrayList<>();
+      try (ResultSet rows = statement.getResultSet()) {
+        while (rows.next()) {
+          result.add(reader.read(rows));
+        }
+      }
+      return result;
+    }
+  }
+
+  private String sql() {
     if (ranges.size() == 1) {
       return ranges.get(0);
     }
@@ -52,10 +92,6 @@ final class ViewScan {
         + String.join(") UNION ALL (", ranges)
         + ")) AS ranges"
         + orderAndLimit();
-  }
-
-  List<Object> parameters() {
-    return parameters;
   }
 
   /** Adds the rows that equal the position before the given column, and follow it in that column. */

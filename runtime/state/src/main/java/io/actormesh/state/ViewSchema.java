@@ -29,6 +29,10 @@ final class ViewSchema {
     this.postgres = database == Database.POSTGRESQL;
   }
 
+  boolean isPostgres() {
+    return postgres;
+  }
+
   /** Returns the script that creates the registry. */
   String registry() {
     return """

@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import static io.actormesh.state.Stages.get;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,10 +20,10 @@ import io.actormesh.testkit.MeshCluster;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The creation, replacement and retirement of the versions of a view. */
 class ViewVersionsTest {
@@ -51,12 +52,20 @@ class ViewVersionsTest {
         .index("puts");
   }
 
-  private static MeshCluster start(int nodes, String config, IntFunction<List<View<?>>> views) {
+  /** The view that a node declares when it starts. */
+  private volatile View<?> deployed = Item.VIEW;
+
+  private MeshCluster start(int nodes, String config) {
     return MeshCluster.builder()
         .nodes(nodes)
-        .config(config)
-        .each((node, index) -> views.apply(index).forEach(Item.host(node)::view))
+        .config("actormesh.keyed.partitions = 8\n" + config)
+        .each((node, index) -> Item.host(node).view(deployed))
         .start();
+  }
+
+  private MeshNode deploy(MeshCluster mesh, View<?> view) {
+    deployed = view;
+    return mesh.start();
   }
 
   private static void putAll(ServiceClients clients) {
@@ -74,14 +83,13 @@ class ViewVersionsTest {
   }
 
   @Test
+  @Timeout(value = 3, unit = MINUTES)
   void oldVersionServesAndStaysCurrentUntilTheNewOneIsBuilt() throws SQLException {
-    List<View<?>> releases =
-        List.of(Item.VIEW, Item.VIEW, V2_REPLACING_V1, V2_REPLACING_V1, V2);
-    try (MeshCluster mesh = start(2, "", index -> List.of(releases.get(index)))) {
+    try (MeshCluster mesh = start(2, "")) {
       awaitStatus(mesh.view(Item.VIEW), ViewStatus.READY);
       putAll(mesh);
 
-      MeshNode updated = mesh.start();
+      MeshNode updated = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(0));
       putAll(updated);
       ViewClient<Summary> view = updated.view(V2_REPLACING_V1);
@@ -97,7 +105,7 @@ class ViewVersionsTest {
           .hasMessageContaining("Version 1 lacks a field or an index");
       ViewPage<Summary> first = get(view.where("group", "all").orderBy("label").page(10));
 
-      mesh.start();
+      MeshNode second = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(1));
       putAll(updated);
       awaitStatus(view, ViewStatus.READY);
@@ -108,10 +116,10 @@ class ViewVersionsTest {
           .map(Summary::key)
           .isEqualTo(KEYS.subList(10, 30));
 
-      MeshNode last = mesh.start();
+      MeshNode last = deploy(mesh, V2);
       assertThat(ViewAdmin.retire(last, Item.VIEW)).isFalse();
-      mesh.drain(mesh.node(2));
-      mesh.drain(mesh.node(3));
+      mesh.drain(updated);
+      mesh.drain(second);
       await().atMost(30, SECONDS).until(() -> ViewAdmin.retire(last, Item.VIEW));
       putAll(last);
       assertAllRows(last.view(V2), 4, 2);
@@ -124,20 +132,18 @@ class ViewVersionsTest {
 
   @Test
   void changedDefinitionWithoutNewVersionFailsStartup() {
-    List<View<?>> releases = List.of(Item.VIEW, summaries(1), Item.VIEW.index("puts"));
-    try (MeshCluster mesh = start(1, "", index -> List.of(releases.get(index)))) {
+    try (MeshCluster mesh = start(1, "")) {
       assertThat(get(mesh.view(Item.VIEW).status())).isEqualTo(ViewStatus.READY);
 
-      assertThatThrownBy(mesh::start)
+      assertThatThrownBy(() -> deploy(mesh, summaries(1)))
           .hasMessageContainingAll("view items version 1", "Increase the version", "version:int");
     }
   }
 
   @Test
   void buildIsRefusedIfEventsHaveBeenDeleted() throws SQLException {
-    List<View<?>> releases = List.of(Item.VIEW, V2_REPLACING_V1);
     try (LogLines log = new LogLines();
-        MeshCluster mesh = start(1, "", index -> List.of(releases.get(index)))) {
+        MeshCluster mesh = start(1, "")) {
       for (int i = 0; i < 8; i++) {
         Item.persist(mesh, Item.TRIMMED, Item.put("all"));
       }
@@ -151,7 +157,7 @@ class ViewVersionsTest {
                               + " AND sequence_number = 1 AND NOT deleted")
                       .isEmpty());
 
-      MeshNode updated = mesh.start();
+      MeshNode updated = deploy(mesh, V2_REPLACING_V1);
       mesh.drain(mesh.node(0));
 
       ViewClient<Summary> view = updated.view(V2_REPLACING_V1);
@@ -159,7 +165,7 @@ class ViewVersionsTest {
       log.awaitLine("view items version 2 cannot be built");
       assertThat(ViewAdmin.get(updated, "/mesh/v1/check")).contains("cannot be built");
       assertThat(Stages.failure(updated.view(V2).get(Item.TRIMMED)))
-          .hasMessageContaining("1 keys of item have deleted their first events");
+          .hasMessageContaining("deleted their first events (number of keys: 1)");
       assertThat(Item.current(view, Item.TRIMMED))
           .contains(new Summary(Item.TRIMMED, "all", null, 8, 1));
       assertThat(ViewAdmin.select(mesh, "SELECT 1 FROM actormesh_view_items_v2")).isEmpty();
@@ -173,12 +179,11 @@ class ViewVersionsTest {
     Sql.execute(url, PrintTables.script("h2", "consumers"));
     Sql.execute(url, PrintTables.script("h2", "views", Item.class.getName()));
     String config = "actormesh.state { url = \"" + url + "\", user = shop, create-tables = off }";
-    List<View<?>> releases = List.of(Item.VIEW, V2_REPLACING_V1);
-    try (MeshCluster mesh = start(1, config, index -> List.of(releases.get(index)))) {
+    try (MeshCluster mesh = start(1, config)) {
       putAll(mesh);
       assertThat(Item.current(mesh.view(Item.VIEW), "key-10")).isPresent();
 
-      assertThatThrownBy(mesh::start)
+      assertThatThrownBy(() -> deploy(mesh, V2_REPLACING_V1))
           .hasMessageContaining("CREATE TABLE IF NOT EXISTS \"actormesh_view_items_v2\"");
     }
   }

@@ -103,9 +103,9 @@ final class ViewState {
               .formatted(table, table.service(), table.consumer());
       case READY -> "The " + table + " is ready";
       case REFUSED ->
-          ("The %s cannot be built, because %s keys of %s have deleted their first events. Keep"
-                  + " using the previous version, or erase these keys and increase the version")
-              .formatted(table, consumer == null ? 0 : consumer.incompleteKeys(), table.service());
+          ("The %s cannot be built, because entities of %s have deleted their first events (number of"
+                  + " keys: %s). Keep using the previous version, or erase these keys and increase the version")
+              .formatted(table, table.service(), consumer == null ? 0 : consumer.incompleteKeys());
     };
   }
 }

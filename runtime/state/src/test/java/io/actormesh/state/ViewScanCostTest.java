@@ -1,0 +1,91 @@
+package io.actormesh.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.state.view.RowQuery;
+import io.actormesh.runtime.state.view.RowQuery.Position;
+import io.actormesh.runtime.state.view.ViewTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A page reads few rows at every position, however many rows tie, are null or are deleted. */
+class ViewScanCostTest {
+
+  private static final ViewTable TABLE = Item.VIEW.table();
+
+  private static final String FILL =
+      """
+      INSERT INTO actormesh_view_items_v1 (mesh_key, "group", label, mesh_deleted, mesh_sequence_number)
+        SELECT 'k' || (10000 + n), 'g', CASE MOD(n, 4) WHEN 0 THEN 'a' WHEN 1 THEN 'b' WHEN 2 THEN 'c' END,
+            n BETWEEN 4000 AND 6000, 1
+          FROM generate_series(1, 10000) AS numbers(n)\
+      """;
+
+  /** H2 also steps over the rows that tie with the position or are null: at most 4,000 here. */
+  @Test
+  void onH2() throws SQLException {
+    try (Connection connection = Sql.connect(ConsumerFixture.h2("view-scan"))) {
+      assertFewRowsAreRead(
+          connection, Database.H2, FILL.replace("generate_series", "SYSTEM_RANGE"), "scanCount: ", 4100);
+    }
+  }
+
+  @Test
+  @Tag("extended")
+  void onPostgres() throws Exception {
+    try (PostgresServer server = PostgresServer.start();
+        Connection connection = Sql.connect(server.url())) {
+      Jdbc.update(connection, PostgresSession.INIT_SQL);
+      assertFewRowsAreRead(
+          connection, Database.POSTGRESQL, FILL, "(?:actual time=\\S+ rows=|Removed by Filter: )", 100);
+      assertThat(Jdbc.strings(connection, "SHOW enable_sort")).containsExactly("on");
+    }
+  }
+
+  private static void assertFewRowsAreRead(
+      Connection connection, Database database, String fill, String countPrefix, int maxRows)
+      throws SQLException {
+    ViewSchema schema = new ViewSchema(database);
+    Jdbc.update(connection, schema.table(TABLE));
+    Jdbc.update(connection, fill);
+    for (boolean analyzed : List.of(false, true)) {
+      if (analyzed) {
+        Jdbc.update(connection, "ANALYZE");
+      }
+      for (RowQuery query : queries()) {
+        ViewScan scan = new ViewScan(schema, TABLE, query);
+        String plan =
+            String.join(
+                "\n",
+                scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
+        assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())
+            .as("%s, analyzed: %s%n%s", query, analyzed, plan)
+            .isNotEmpty()
+            .allMatch(count -> Long.parseLong(count.group(1)) < maxRows);
+      }
+    }
+  }
+
+  private static List<RowQuery> queries() {
+    List<RowQuery> queries = new ArrayList<>();
+    for (boolean descending : List.of(false, true)) {
+      queries.add(byLabel(descending, null));
+      for (String label : Arrays.asList("a", "b", "c", null)) {
+        queries.add(byLabel(descending, new Position(Arrays.asList((Object) label), "k15000")));
+      }
+      queries.add(new RowQuery(List.of(), List.of(), descending, new Position(List.of(), "k15000"), 11));
+    }
+    return queries;
+  }
+
+  private static RowQuery byLabel(boolean descending, @Nullable Position after) {
+    return new RowQuery(TABLE.indexes().get(1), List.of("g"), descending, after, 11);
+  }
+}
