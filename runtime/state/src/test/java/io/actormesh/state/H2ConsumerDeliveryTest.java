@@ -1,0 +1,13 @@
+package io.actormesh.state;
+
+/** Tests the delivery of events on H2. */
+class H2ConsumerDeliveryTest extends ConsumerDeliveryContract {
+
+  @Override
+  String startDatabase() {
+    return "jdbc:h2:mem:delivery;DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
+  }
+
+  @Override
+  void stopDatabase() {}
+}
