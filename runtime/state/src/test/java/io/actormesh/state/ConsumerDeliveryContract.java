@@ -67,7 +67,7 @@ abstract class ConsumerDeliveryContract {
     String settings =
         """
         actormesh.services.default.deadline = 30 s
-        actormesh.services.audit.access.rules = [{ allow = ["service:blog"] }]
+        actormesh.services.audit.access.rules = [{ allow = ["service:blog"] }, { deny = [anyone] }]
         """;
     mesh =
         MeshCluster.builder()

@@ -150,7 +150,7 @@ public final class MeshNodeBuilder {
    * .consume(
    *     EventConsumer.fromNow("order-mail", Orders.CONTRACT, OrderPlaced.class),
    *     (event, clients) ->
-   *         clients.client(Mail.CONTRACT).tell(new Mail.Confirm(event.key())))
+   *         clients.client(Mail.CONTRACT).<Done>ask(replyTo -> new Confirm(event.key(), replyTo)))
    * }</pre>
    */
   @CanIgnoreReturnValue

@@ -18,7 +18,7 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -41,8 +41,8 @@ final class ProcessorCalls {
   private final DeliveryEnvironment environment;
   private final Executor workers;
 
-  /** The number of threads that are running the processor, by key. */
-  private final Map<String, Integer> running = new ConcurrentHashMap<>();
+  /** The keys whose delivery has failed while a thread is still running the processor. */
+  private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
 
   ProcessorCalls(
       ConsumerSettings settings,
@@ -78,6 +78,13 @@ final class ProcessorCalls {
             null,
             Baggage.EMPTY);
     Scope scope = new Scope(task.key(), context, span, outcome);
+    var unusedFailure =
+        outcome.whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                scope.onFailed();
+              }
+            });
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     try {
       requireFreeThread(task.key());
@@ -90,8 +97,8 @@ final class ProcessorCalls {
       // An Error, such as a failed assertion or a missing class, must also park only this key.
       result.completeExceptionally(failure);
     }
-    // The outcome is reported after this thread has left the scope, because it starts the key's
-    // next delivery.
+    // A failure is reported after this thread has left the scope, so that it does not count as
+    // blocked.
     var unused = result.whenComplete((value, failure) -> complete(outcome, failure));
   }
 
@@ -105,12 +112,12 @@ final class ProcessorCalls {
 
   /** Fails a retry while its predecessor blocks, so that one key cannot use up the threads. */
   private void requireFreeThread(String key) {
-    if (running.containsKey(key)) {
+    if (abandoned.contains(key)) {
       throw new IllegalStateException(
           "An earlier attempt has timed out and still blocks its thread. Add a timeout to the"
               + " blocking call in the handler");
     }
-    if (running.size() >= settings.concurrency() + MAX_ABANDONED_THREADS) {
+    if (abandoned.size() >= MAX_ABANDONED_THREADS) {
       throw new IllegalStateException(
           MAX_ABANDONED_THREADS
               + " deliveries have timed out and still block their threads. Add a timeout to the"
@@ -164,6 +171,8 @@ final class ProcessorCalls {
     private final CallContext context;
     private final @Nullable MeshSpan span;
     private final CompletableFuture<?> outcome;
+    private int threads;
+    private boolean blocked;
 
     Scope(String key, CallContext context, @Nullable MeshSpan span, CompletableFuture<?> outcome) {
       this.key = key;
@@ -181,7 +190,7 @@ final class ProcessorCalls {
     }
 
     void run(Runnable work) {
-      running.merge(key, 1, Integer::sum);
+      enter();
       CallContext previous = AmbientContext.enter(context);
       try {
         if (span == null) {
@@ -196,7 +205,25 @@ final class ProcessorCalls {
         }
       } finally {
         AmbientContext.leave(previous);
-        running.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+        leave();
+      }
+    }
+
+    private synchronized void enter() {
+      threads++;
+    }
+
+    private synchronized void leave() {
+      if (--threads == 0 && blocked) {
+        blocked = false;
+        abandoned.remove(key);
+      }
+    }
+
+    synchronized void onFailed() {
+      if (threads > 0) {
+        blocked = true;
+        abandoned.add(key);
       }
     }
   }

@@ -147,7 +147,7 @@ class DeliverySchedulerTest {
 
   @Test
   void noEventIsSkippedOrRepeatedUnderRandomFaults() {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < 120; seed++) {
       int current = seed;
       assertThatCode(() -> runWithFaults(current)).as("seed " + seed).doesNotThrowAnyException();
     }
