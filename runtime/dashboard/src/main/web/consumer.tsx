@@ -46,7 +46,7 @@ function Details({ consumer }: { consumer: ConsumerStatus }) {
       {retiring && (
         <Confirmation
           title={`Retire ${consumer.name}?`}
-          text={`The consumer is deleted permanently, with its backlog of ${plural(consumer.pendingEvents, "event")}.`}
+          text={`The consumer is deleted permanently, with its backlog of ${plural(consumer.pendingEvents, "event")}. Retiring a view also drops its table.`}
           action="Retire"
           path={`${path}/retire`}
           onDone={() => (location.hash = "#/consumers")}

@@ -125,6 +125,7 @@ final class ConsumersCommand implements Callable<Integer> {
       name = "retire",
       description = {
         "Permanently deletes a consumer that no node runs, and discards its backlog.",
+        "Retiring a view also drops its table.",
         "Requires the 'write' role."
       })
   int retire(@Parameters(paramLabel = "<consumer>", description = CONSUMER) String consumer) {

@@ -7,7 +7,6 @@ import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
-import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,9 +70,7 @@ final class MeshCheckRun {
   }
 
   private Result result(MeshSnapshot snapshot, Listing listing) {
-    List<MeshFinding> findings =
-        MeshCheck.of(
-            snapshot.withConsumers(listing.consumers().stream().map(Registered::status).toList()));
+    List<MeshFinding> findings = MeshCheck.of(snapshot.withConsumers(listing));
     return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
   }
 

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.check;
 
-import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import java.time.Instant;
 import java.util.List;
 
@@ -20,13 +20,12 @@ public record MeshSnapshot(
     List<NodeSnapshot> nodes,
     List<ServiceSnapshot> services,
     List<IngressCounts> ingresses,
-    List<ConsumerStatus> consumers) {
+    Listing consumers) {
 
   public MeshSnapshot {
     nodes = List.copyOf(nodes);
     services = List.copyOf(services);
     ingresses = List.copyOf(ingresses);
-    consumers = List.copyOf(consumers);
   }
 
   /** Creates a snapshot without consumers. */
@@ -36,11 +35,11 @@ public record MeshSnapshot(
       List<NodeSnapshot> nodes,
       List<ServiceSnapshot> services,
       List<IngressCounts> ingresses) {
-    this(observer, now, nodes, services, ingresses, List.of());
+    this(observer, now, nodes, services, ingresses, Listing.EMPTY);
   }
 
   /** Returns a copy with the given consumers. */
-  public MeshSnapshot withConsumers(List<ConsumerStatus> registered) {
+  public MeshSnapshot withConsumers(Listing registered) {
     return new MeshSnapshot(observer, now, nodes, services, ingresses, registered);
   }
 }

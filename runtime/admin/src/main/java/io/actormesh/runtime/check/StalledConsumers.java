@@ -1,7 +1,9 @@
 package io.actormesh.runtime.check;
 
 import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds event consumers that have failing keys, have an old backlog or do not run. */
@@ -12,8 +14,20 @@ final class StalledConsumers {
   private StalledConsumers() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
-    return snapshot.consumers().stream()
-        .flatMap(consumer -> of(consumer, consumer.oldestPendingAge(snapshot.now())));
+    return Stream.concat(
+        snapshot.consumers().missing().entrySet().stream().map(StalledConsumers::unchecked),
+        snapshot.consumers().consumers().stream()
+            .map(Registered::status)
+            .flatMap(consumer -> of(consumer, consumer.oldestPendingAge(snapshot.now()))));
+  }
+
+  private static MeshFinding unchecked(Map.Entry<String, String> failure) {
+    return new MeshFinding(
+        FindingCode.WARNING,
+        Severity.WARNING,
+        "database of node " + failure.getKey(),
+        "Failed to check the backlogs of consumers: " + failure.getValue(),
+        "Check the node and its database, and run the check again.");
   }
 
   private static Stream<MeshFinding> of(ConsumerStatus consumer, Duration age) {

@@ -3,8 +3,11 @@ package io.actormesh.runtime.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import io.actormesh.runtime.events.admin.ConsumerAdmin.Registered;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StalledConsumersTest {
@@ -48,12 +51,23 @@ class StalledConsumersTest {
         .containsExactly(Severity.WARNING, Severity.WARNING);
   }
 
+  @Test
+  void failureToListConsumersIsAWarning() {
+    assertThat(check(new Listing(List.of(), Map.of("b", "Statement timeout"))))
+        .singleElement()
+        .asString()
+        .contains("WARNING", "node b", "Statement timeout");
+  }
+
   private static List<MeshFinding> check(
       int ageSeconds, int failingKeys, List<String> runningOn, List<String> missingOn) {
     var consumer =
         new ConsumerStatus(
             "mail", "orders", 40, NOW.minusSeconds(ageSeconds), failingKeys, runningOn, missingOn);
-    return MeshCheck.of(
-        new MeshSnapshot("a", NOW, List.of(), List.of(), List.of(), List.of(consumer)));
+    return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
+  }
+
+  private static List<MeshFinding> check(Listing listing) {
+    return MeshCheck.of(new MeshSnapshot("a", NOW, List.of(), List.of(), List.of(), listing));
   }
 }
