@@ -5,6 +5,7 @@ import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Orders.Step;
 import io.actormesh.samples.storefront.Pricing.Price;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,9 +31,19 @@ public final class Checkout {
    * Places an order.
    *
    * @param orderId the order ID, which must be unique and must never be reused
+   * @param customer the customer, or empty for a guest, who earns no loyalty points
    */
-  public record PlaceOrder(String orderId, List<Line> lines, ActorRef<StatusReply<Receipt>> replyTo)
-      implements Command {}
+  public record PlaceOrder(
+      String orderId,
+      List<Line> lines,
+      Optional<String> customer,
+      ActorRef<StatusReply<Receipt>> replyTo)
+      implements Command {
+
+    public PlaceOrder {
+      customer.ifPresent(Customers::checkName);
+    }
+  }
 
   /**
    * The confirmation of a placed order.
@@ -91,7 +102,7 @@ public final class Checkout {
      * Records a step of an order. The returned stage never fails, so the order proceeds even if the
      * step could not be recorded.
      */
-    CompletionStage<Done> write(String orderId, Step step, String note);
+    CompletionStage<Done> write(PlaceOrder order, Step step, String note);
   }
 
   private final ActorContext<Command> context;
@@ -134,8 +145,7 @@ public final class Checkout {
       reject(order, "Failed to reserve the items", result.failure());
       return Behaviors.same();
     }
-    CompletionStage<Done> written =
-        history.write(order.orderId(), Step.RESERVED, reserved.warehouse());
+    CompletionStage<Done> written = history.write(order, Step.RESERVED, reserved.warehouse());
     context.pipeToSelf(
         prices.quote(order.lines(), order.replyTo()).thenCombine(written, (price, done) -> price),
         (price, failure) -> new QuoteResult(order, reserved, price, failure));
@@ -166,8 +176,7 @@ public final class Checkout {
    */
   private void complete(PlaceOrder order, Step step, String note, StatusReply<Receipt> reply) {
     context.pipeToSelf(
-        history.write(order.orderId(), step, note),
-        (done, ignored) -> new HistoryWritten(order, reply));
+        history.write(order, step, note), (done, ignored) -> new HistoryWritten(order, reply));
   }
 
   private static Behavior<Command> onHistoryWritten(HistoryWritten written) {

@@ -55,10 +55,20 @@ public final class Orders {
    * steps, and the warehouse and the carrier report the rest.
    *
    * @param note additional information about the step
+   * @param customer the customer who placed the order, which only checkout reports
    */
   public record Report(
-      String id, Step step, String note, ActorRef<StatusReply<OrderStatus>> replyTo)
-      implements Command {}
+      String id,
+      Step step,
+      String note,
+      Optional<String> customer,
+      ActorRef<StatusReply<OrderStatus>> replyTo)
+      implements Command {
+
+    public Report {
+      customer.ifPresent(Customers::checkName);
+    }
+  }
 
   /**
    * A status update of an order.
@@ -88,7 +98,7 @@ public final class Orders {
   }
 
   /** The persisted event for a reported step. */
-  public record Reported(Step step, String note) {}
+  public record Reported(Step step, String note, Optional<String> customer) {}
 
   /** Messages from the status streams to the actor. They are not part of the contract. */
   private sealed interface Internal extends Command {}
@@ -220,7 +230,7 @@ public final class Orders {
         return Effect().reply(report.replyTo(), StatusReply.error("Order not found: " + id));
       }
       return Effect()
-          .persist(new Reported(report.step(), report.note()))
+          .persist(new Reported(report.step(), report.note(), report.customer()))
           .thenRun(this::notifyFollowers)
           .thenReply(
               report.replyTo(), changed -> StatusReply.success(changed.find(report).orElseThrow()));

@@ -33,10 +33,12 @@ record RemoteHistory(ServiceClient<Orders.Command> orders) implements Checkout.H
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMillis(250);
 
   @Override
-  public CompletionStage<Done> write(String orderId, Step step, String note) {
+  public CompletionStage<Done> write(Checkout.PlaceOrder order, Step step, String note) {
+    String orderId = order.orderId();
     return orders
         .detached(WRITE_DEADLINE)
-        .<OrderStatus>askWithStatus(replyTo -> new Report(orderId, step, note, replyTo))
+        .<OrderStatus>askWithStatus(
+            replyTo -> new Report(orderId, step, note, order.customer(), replyTo))
         .handle(
             (written, failure) -> {
               if (failure != null) {

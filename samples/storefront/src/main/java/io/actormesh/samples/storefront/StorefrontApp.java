@@ -9,9 +9,9 @@ import java.util.UUID;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * A node of the shop. It hosts all seven services, or only those listed in {@code MESH_SERVICES},
+ * A node of the shop. It hosts all nine services, or only those listed in {@code MESH_SERVICES},
  * and exposes them over HTTP. To run more than one node, set {@code MESH_STATE_URL} to a shared
- * database for carts and orders.
+ * database for carts, orders and loyalty points.
  */
 public final class StorefrontApp {
 
@@ -35,6 +35,15 @@ public final class StorefrontApp {
             (clients, customer) -> Carts.create(customer, clients.reminders(Carts.CONTRACT)))
         .hostWith(Pricing.CONTRACT, StorefrontApp::pricing)
         .hostWith(Checkout.CONTRACT, StorefrontApp::checkout)
+        .host(
+            Loyalty.CONTRACT,
+            Placement.keyed("customer").storing(Loyalty.Booked.class),
+            Loyalty::create)
+        .consume(OrderRewards.CONSUMER, OrderRewards::handle)
+        .view(CustomerOrders.VIEW)
+        .hostWith(
+            CustomerOrders.CONTRACT,
+            clients -> CustomerOrders.create(clients.view(CustomerOrders.VIEW)))
         .expose(
             Catalog.CONTRACT,
             http ->
@@ -58,6 +67,14 @@ public final class StorefrontApp {
                         Orders.Follow.class,
                         event -> event.id("number").event("step").lastEventId("after"))
                     .post("/orders/{id}/status", Orders.Report.class))
+        .expose(
+            Loyalty.CONTRACT,
+            http ->
+                http.get("/customers/{customer}/points", Loyalty.Show.class)
+                    .post("/customers/{customer}/redemptions", Loyalty.Redeem.class))
+        .expose(
+            CustomerOrders.CONTRACT,
+            http -> http.get("/customers/{customer}/orders", CustomerOrders.ListOrders.class))
         .expose(Pricing.CONTRACT)
         .expose(Wrapping.CONTRACT)
         .expose(Checkout.CONTRACT, http -> http.post("/checkout", Checkout.PlaceOrder.class));

@@ -1,5 +1,5 @@
 /**
- * A sample shop with seven services:
+ * A sample shop with nine services:
  *
  * <ul>
  *   <li>{@link io.actormesh.samples.storefront.Checkout} places orders.
@@ -9,6 +9,8 @@
  *   <li>{@link io.actormesh.samples.storefront.Orders} records and streams the status of each
  *       order.
  *   <li>{@link io.actormesh.samples.storefront.Carts} stores each customer's cart.
+ *   <li>{@link io.actormesh.samples.storefront.CustomerOrders} lists each customer's orders.
+ *   <li>{@link io.actormesh.samples.storefront.Loyalty} stores each customer's loyalty points.
  *   <li>{@link io.actormesh.samples.storefront.Wrapping} wraps gifts and is easy to overload.
  * </ul>
  *

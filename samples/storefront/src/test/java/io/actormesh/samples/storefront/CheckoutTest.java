@@ -8,6 +8,7 @@ import io.actormesh.samples.storefront.Checkout.Receipt;
 import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Pricing.Price;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -70,12 +71,12 @@ class CheckoutTest {
       CompletionStage<Price> price, CompletionStage<Reserved> reservation) {
     Checkout.Stock stock = new RecordingStock(stockCalls, reservation);
     KIT.spawn(Checkout.create(stock, (lines, order) -> price, this::write))
-        .tell(new PlaceOrder("order-1", MUGS, customer.getRef()));
+        .tell(new PlaceOrder("order-1", MUGS, Optional.empty(), customer.getRef()));
     return customer.receiveMessage();
   }
 
-  private CompletionStage<Done> write(String orderId, Orders.Step step, String note) {
-    history.add(orderId + " " + step + " " + note);
+  private CompletionStage<Done> write(PlaceOrder order, Orders.Step step, String note) {
+    history.add(order.orderId() + " " + step + " " + note);
     return CompletableFuture.completedStage(Done.getInstance());
   }
 

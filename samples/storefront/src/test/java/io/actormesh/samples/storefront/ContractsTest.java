@@ -20,6 +20,8 @@ class ContractsTest {
             "inventory/level",
             "inventory/audit",
             "pricing/quote",
+            "loyalty/show",
+            "customer-orders/list-orders",
             "orders/follow",
             "orders/report");
     assertThat(operations(false))
@@ -28,6 +30,8 @@ class ContractsTest {
             "inventory/put-back",
             "checkout/place-order",
             "wrapping/wrap",
+            "loyalty/credit",
+            "loyalty/redeem",
             "carts/expire");
   }
 
@@ -38,6 +42,8 @@ class ContractsTest {
             Inventory.CONTRACT,
             Pricing.CONTRACT,
             Orders.CONTRACT,
+            Loyalty.CONTRACT,
+            CustomerOrders.CONTRACT,
             Wrapping.CONTRACT,
             Checkout.CONTRACT)
         .flatMap(contract -> operations(contract, idempotent));

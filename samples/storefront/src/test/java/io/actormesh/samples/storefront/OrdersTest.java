@@ -100,7 +100,7 @@ class OrdersTest {
   }
 
   private StatusReply<OrderStatus> report(Step step, String note) {
-    order.tell(new Report(id, step, note, reporter.ref()));
+    order.tell(new Report(id, step, note, Optional.empty(), reporter.ref()));
     return reporter.receiveMessage();
   }
 
