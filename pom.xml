@@ -44,6 +44,7 @@
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb.version>3.5.6</mariadb.version>
+    <kafka.version>4.4.0</kafka.version>
     <micrometer.version>1.17.1</micrometer.version>
     <!-- Must match the version that micrometer-registry-prometheus depends on. -->
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
