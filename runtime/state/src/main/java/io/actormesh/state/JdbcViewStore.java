@@ -85,9 +85,7 @@ final class JdbcViewStore implements ViewStore {
   @Override
   public List<ViewRow> scan(ViewTable table, RowQuery query) {
     ViewScan scan = new ViewScan(schema, table, query);
-    return run(
-        connection ->
-            scan.run(connection, "", JdbcViewStore::toRow));
+    return run(connection -> scan.run(connection, "", JdbcViewStore::toRow));
   }
 
   private static ViewRow toRow(ResultSet row) throws SQLException {

@@ -33,7 +33,8 @@ public final class PrintTables {
   }
 
   static String script(String... args) {
-    Database database = Database.named(args.length == 0 ? "" : args[0]).orElseThrow(PrintTables::usage);
+    Database database =
+        Database.named(args.length == 0 ? "" : args[0]).orElseThrow(PrintTables::usage);
     if (args.length == 1) {
       return Schema.all(database);
     }

@@ -85,7 +85,8 @@ final class ViewRegistry {
     String sql =
         "SELECT %s FROM %s LIMIT 1"
             .formatted(
-                String.join(", ", ViewSchema.writtenColumns(table)), ViewSchema.quote(table.name()));
+                String.join(", ", ViewSchema.writtenColumns(table)),
+                ViewSchema.quote(table.name()));
     try {
       return !Jdbc.query(connection, sql, row -> true).isEmpty();
     } catch (SQLException e) {
@@ -127,7 +128,9 @@ final class ViewRegistry {
     if (!entry.definition().equals(table.definition())) {
       throw new IllegalArgumentException(
           ("The row type, the indexes or the source of %s have changed. Increase the version of the"
-                  + " view, or restore its definition.\n  In the database: %s\n  Declared:        %s")
+               + " view, or restore its definition.\n"
+               + "  In the database: %s\n"
+               + "  Declared:        %s")
               .formatted(table, entry.definition(), table.definition()));
     }
     return new Entry(entry.built());

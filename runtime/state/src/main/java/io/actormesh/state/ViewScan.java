@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The SELECT statement for a page of a view. Every value is a parameter.
  *
  * <p>The rows after a position are not a single range for the query planner, because comparisons
- * with null are unknown. The statement is therefore a union of simple ranges, each of which reads at
- * most one page from the index. On PostgreSQL, the cost of a page depends neither on its position nor
- * on ties. H2 also steps over the index entries that tie with the position or are null.
+ * with null are unknown. The statement is therefore a union of simple ranges, each of which reads
+ * at most one page from the index. On PostgreSQL, the cost of a page depends neither on its
+ * position nor on ties. H2 also steps over the index entries that tie with the position or are
+ * null.
  */
 final class ViewScan {
 
@@ -94,7 +95,9 @@ final class ViewScan {
         + orderAndLimit();
   }
 
-  /** Adds the rows that equal the position before the given column, and follow it in that column. */
+  /**
+   * Adds the rows that equal the position before the given column, and follow it in that column.
+   */
   private void addRangesAfter(int position) {
     Column column = columns.get(position);
     String name = schema.sortName(column);
@@ -134,11 +137,19 @@ final class ViewScan {
     select.add("mesh_key AS mesh_id, mesh_sequence_number, mesh_row, mesh_deleted");
     columns.forEach(column -> select.add(schema.sortName(column)));
     ranges.add(
-        "SELECT " + select + " FROM " + ViewSchema.quote(table.name()) + " WHERE " + where
+        "SELECT "
+            + select
+            + " FROM "
+            + ViewSchema.quote(table.name())
+            + " WHERE "
+            + where
             + orderAndLimit());
   }
 
   private String orderAndLimit() {
-    return " ORDER BY " + schema.order(query.index(), query.descending()) + " LIMIT " + query.limit();
+    return " ORDER BY "
+        + schema.order(query.index(), query.descending())
+        + " LIMIT "
+        + query.limit();
   }
 }

@@ -36,14 +36,14 @@ final class ViewSchema {
   /** Returns the script that creates the registry. */
   String registry() {
     return """
-        CREATE TABLE IF NOT EXISTS actormesh_view (
-          consumer VARCHAR(100) NOT NULL PRIMARY KEY,
-          table_name VARCHAR(63) NOT NULL,
-          format INTEGER NOT NULL,
-          definition VARCHAR NOT NULL,
-          built BOOLEAN NOT NULL
-        );
-        """;
+    CREATE TABLE IF NOT EXISTS actormesh_view (
+      consumer VARCHAR(100) NOT NULL PRIMARY KEY,
+      table_name VARCHAR(63) NOT NULL,
+      format INTEGER NOT NULL,
+      definition VARCHAR NOT NULL,
+      built BOOLEAN NOT NULL
+    );
+    """;
   }
 
   /** Returns the script that creates the table of a view and its indexes. */

@@ -4,8 +4,6 @@ import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
-import java.sql.Connection;
-import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeAll;
 
 @MeshTest(nodes = 3)

@@ -37,7 +37,16 @@ record TypedRow(
 
   static final List<String> SORTABLE =
       List.of(
-          "number", "ratio", "score", "total", "took", "id", "placedAt", "zoned", "day", "time",
+          "number",
+          "ratio",
+          "score",
+          "total",
+          "took",
+          "id",
+          "placedAt",
+          "zoned",
+          "day",
+          "time",
           "local");
 
   static final View<TypedRow> VIEW = view();
@@ -61,7 +70,8 @@ record TypedRow(
 
   /** Returns the row for a number from -2 to 2. */
   static TypedRow of(int n) {
-    Instant instant = Instant.parse("1600-02-03T04:05:06.123456789Z").plus(Duration.ofDays(n * 36_500L));
+    Instant instant =
+        Instant.parse("1600-02-03T04:05:06.123456789Z").plus(Duration.ofDays(n * 36_500L));
     return new TypedRow(
         n,
         n > 0,

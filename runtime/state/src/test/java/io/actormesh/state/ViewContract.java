@@ -77,7 +77,9 @@ abstract class ViewContract extends ViewQueryContract {
 
     assertThat(Item.current(items(), "gone")).isEmpty();
     assertThat(get(items().where("group", "gone").page(5)).rows()).isEmpty();
-    assertThat(get(items().where("group", null).page(500)).rows()).map(Row::key).doesNotContain("gone");
+    assertThat(get(items().where("group", null).page(500)).rows())
+        .map(Row::key)
+        .doesNotContain("gone");
     assertThat(storedPosition("gone")).containsExactly("2");
     assertThat(put("gone", Item.put("back")).puts()).isEqualTo(1);
   }
@@ -91,7 +93,8 @@ abstract class ViewContract extends ViewQueryContract {
 
     assertThat(storedPosition("erased")).isEmpty();
     assertThat(get(items().get("erased"))).isEmpty();
-    assertThat(put("erased", Item.put("again"))).isEqualTo(new Row("erased", "again", null, null, 1));
+    assertThat(put("erased", Item.put("again")))
+        .isEqualTo(new Row("erased", "again", null, null, 1));
   }
 
   @Test

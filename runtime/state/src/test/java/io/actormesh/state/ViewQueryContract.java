@@ -3,7 +3,6 @@ package io.actormesh.state;
 import static io.actormesh.state.Stages.get;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
-import static java.util.Comparator.naturalOrder;
 import static java.util.Comparator.nullsLast;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +14,6 @@ import io.actormesh.state.Item.Put;
 import io.actormesh.state.Item.Row;
 import io.actormesh.testkit.MeshCluster;
 import java.math.BigDecimal;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
@@ -87,13 +85,17 @@ abstract class ViewQueryContract {
 
     rows.sort(byLabel);
     assertPagesInBothDirections(group, "label", rows);
-    rows.sort(comparing(Row::order, nullsLast(Comparator.<Long>naturalOrder())).thenComparing(byLabel));
+    rows.sort(
+        comparing(Row::order, nullsLast(Comparator.<Long>naturalOrder())).thenComparing(byLabel));
     assertPagesInBothDirections(group, "order", rows);
     assertPagesInBothDirections(
         items().where("order", null).where("group", "paged"),
         "label",
         rows.stream().filter(row -> row.order() == null).toList());
-    assertThat(allPages(items(), 7)).containsAll(rows).map(Row::key).isSortedAccordingTo(BY_CODE_POINT);
+    assertThat(allPages(items(), 7))
+        .containsAll(rows)
+        .map(Row::key)
+        .isSortedAccordingTo(BY_CODE_POINT);
   }
 
   @Test

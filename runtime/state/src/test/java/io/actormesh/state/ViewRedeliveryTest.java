@@ -226,7 +226,8 @@ class ViewRedeliveryTest {
   void failingFoldOrRejectedRowFailsOnlyItsKey() throws Exception {
     Sql.execute(fixture.url, "ALTER TABLE actormesh_view_logs_v1 ADD CHECK (text <> 'rejected')");
     List<List<StoredEvent>> keys =
-        List.of(persist("k1", "a"), persist("k2", "!"), persist("k3", "rejected"), persist("k4", "b"));
+        List.of(
+            persist("k1", "a"), persist("k2", "!"), persist("k3", "rejected"), persist("k4", "b"));
 
     List<CompletionStage<?>> results = new ArrayList<>();
     keys.forEach(events -> results.add(deliver(0, events)));

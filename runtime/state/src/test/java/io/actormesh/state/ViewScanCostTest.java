@@ -33,7 +33,11 @@ class ViewScanCostTest {
   void onH2() throws SQLException {
     try (Connection connection = Sql.connect(ConsumerFixture.h2("view-scan"))) {
       assertFewRowsAreRead(
-          connection, Database.H2, FILL.replace("generate_series", "SYSTEM_RANGE"), "scanCount: ", 4100);
+          connection,
+          Database.H2,
+          FILL.replace("generate_series", "SYSTEM_RANGE"),
+          "scanCount: ",
+          4100);
     }
   }
 
@@ -44,7 +48,11 @@ class ViewScanCostTest {
         Connection connection = Sql.connect(server.url())) {
       Jdbc.update(connection, PostgresSession.INIT_SQL);
       assertFewRowsAreRead(
-          connection, Database.POSTGRESQL, FILL, "(?:actual time=\\S+ rows=|Removed by Filter: )", 100);
+          connection,
+          Database.POSTGRESQL,
+          FILL,
+          "(?:actual time=\\S+ rows=|Removed by Filter: )",
+          100);
       assertThat(Jdbc.strings(connection, "SHOW enable_sort")).containsExactly("on");
     }
   }
@@ -62,9 +70,7 @@ class ViewScanCostTest {
       for (RowQuery query : queries()) {
         ViewScan scan = new ViewScan(schema, TABLE, query);
         String plan =
-            String.join(
-                "\n",
-                scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
+            String.join("\n", scan.run(connection, "EXPLAIN ANALYZE ", row -> row.getString(1)));
         assertThat(Pattern.compile(countPrefix + "(\\d+)").matcher(plan).results())
             .as("%s, analyzed: %s%n%s", query, analyzed, plan)
             .isNotEmpty()
@@ -80,7 +86,8 @@ class ViewScanCostTest {
       for (String label : Arrays.asList("a", "b", "c", null)) {
         queries.add(byLabel(descending, new Position(Arrays.asList((Object) label), "k15000")));
       }
-      queries.add(new RowQuery(List.of(), List.of(), descending, new Position(List.of(), "k15000"), 11));
+      queries.add(
+          new RowQuery(List.of(), List.of(), descending, new Position(List.of(), "k15000"), 11));
     }
     return queries;
   }

@@ -69,7 +69,10 @@ class ViewVersionsTest {
   }
 
   private static void putAll(ServiceClients clients) {
-    KEYS.stream().map(key -> Item.send(clients, key, Item.put("all"))).toList().forEach(Stages::get);
+    KEYS.stream()
+        .map(key -> Item.send(clients, key, Item.put("all")))
+        .toList()
+        .forEach(Stages::get);
   }
 
   private static void assertAllRows(ViewClient<Summary> view, int puts, int version) {

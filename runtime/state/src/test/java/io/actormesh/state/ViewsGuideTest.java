@@ -98,8 +98,14 @@ class ViewsGuideTest {
       View.of("orders", 1, Orders.CONTRACT, OrderRow.class)
           .fold(
               Placed.class,
-              (row, event) -> Optional.of(new OrderRow(event.key(), event.value().customer(), event.timestamp(), false)))
-          .fold(Paid.class, (row, event) -> row.map(old -> new OrderRow(old.id(), old.customer(), old.placedAt(), true)))
+              (row, event) ->
+                  Optional.of(
+                      new OrderRow(
+                          event.key(), event.value().customer(), event.timestamp(), false)))
+          .fold(
+              Paid.class,
+              (row, event) ->
+                  row.map(old -> new OrderRow(old.id(), old.customer(), old.placedAt(), true)))
           .fold(Canceled.class, (row, event) -> Optional.empty())
           .index("customer", "placedAt");
 
@@ -156,7 +162,9 @@ class ViewsGuideTest {
     try (MeshCluster mesh = startEmbedded(ViewsGuideTest::declareAll)) {
       ServiceClients clients = mesh;
       String cursor = "";
-      get(mesh.client(Orders.CONTRACT).<Done>ask(to -> new Store("order-17", new Placed("ann"), to)));
+      get(
+          mesh.client(Orders.CONTRACT)
+              .<Done>ask(to -> new Store("order-17", new Placed("ann"), to)));
 
       ViewClient<OrderRow> orders = clients.view(ORDERS);
       CompletionStage<ViewPage<OrderRow>> own =
@@ -166,7 +174,8 @@ class ViewsGuideTest {
       assertThat(Item.current(orders, "order-17")).isPresent();
 
       CompletionStage<Optional<OrderRow>> one = orders.get("order-17");
-      CompletionStage<ViewPage<OrderRow>> page = orders.where("customer", "ann").orderByDescending("placedAt").page(50, cursor);
+      CompletionStage<ViewPage<OrderRow>> page =
+          orders.where("customer", "ann").orderByDescending("placedAt").page(50, cursor);
 
       assertThat(get(page).rows()).containsExactly(get(one).orElseThrow());
       assertThat(get(mesh.client(COUNTS).<Integer>ask(to -> new Count("ann", to)))).isEqualTo(1);
@@ -188,13 +197,16 @@ class ViewsGuideTest {
     assertThatThrownBy(() -> startEmbedded(node -> node.view(ORDERS).view(empty)))
         .hasMessageContainingAll("declared twice", "has no fold", "cannot read the embedded");
     assertThatThrownBy(
-            () -> startEmbedded(node -> hostOrders(node).view(ORDERS.fold(Count.class, (row, event) -> row))))
+            () ->
+                startEmbedded(
+                    node -> hostOrders(node).view(ORDERS.fold(Count.class, (row, event) -> row))))
         .hasMessageContainingAll("view:orders:1", "No event of orders", "Count");
   }
 
   @Test
   void guideQuotesThisClass() throws IOException {
-    String source = Files.readString(Path.of("src/test/java/io/actormesh/state/ViewsGuideTest.java"));
+    String source =
+        Files.readString(Path.of("src/test/java/io/actormesh/state/ViewsGuideTest.java"));
     String page = Files.readString(Path.of("../../docs/how-to/views.md"));
 
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results())
@@ -202,6 +214,7 @@ class ViewsGuideTest {
         .hasSize(6)
         .allSatisfy(
             code ->
-                assertThat(source.replaceAll("\\s", "")).contains(code.toString().replaceAll("\\s", "")));
+                assertThat(source.replaceAll("\\s", ""))
+                    .contains(code.toString().replaceAll("\\s", "")));
   }
 }

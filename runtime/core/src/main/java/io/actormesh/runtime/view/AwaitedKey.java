@@ -23,8 +23,8 @@ final class AwaitedKey {
   private final Request request;
 
   /**
-   * The key's last sequence number at the first check, or -1 before that. A fixed target keeps later
-   * writes from prolonging the wait.
+   * The key's last sequence number at the first check, or -1 before that. A fixed target keeps
+   * later writes from prolonging the wait.
    */
   private long target = -1;
 

@@ -44,7 +44,8 @@ final class Cursors {
       return Optional.empty();
     }
     try {
-      String[] parts = new String(Base64.getUrlDecoder().decode(cursor), UTF_8).split(SEPARATOR, -1);
+      String[] parts =
+          new String(Base64.getUrlDecoder().decode(cursor), UTF_8).split(SEPARATOR, -1);
       List<Column> columns = plan.sortColumns();
       if (parts.length != columns.size() + 2) {
         return Optional.empty();

@@ -48,7 +48,8 @@ record LocalViewClient<R>(
   @Override
   public CompletionStage<ViewStatus> status() {
     ViewState state = newest().state();
-    return reads.run(state.table(), Duration.ZERO, elapsed -> Optional.of(state.refresh().status()));
+    return reads.run(
+        state.table(), Duration.ZERO, elapsed -> Optional.of(state.refresh().status()));
   }
 
   @Override
@@ -85,7 +86,10 @@ record LocalViewClient<R>(
   private <T> CompletionStage<T> read(Function<ViewSource<?, R>, T> query) {
     List<AwaitedKey> keys = awaited.stream().map(AwaitedKey::new).toList();
     Duration maxWait =
-        awaited.stream().map(AwaitedKey.Request::timeout).max(Duration::compareTo).orElse(Duration.ZERO);
+        awaited.stream()
+            .map(AwaitedKey.Request::timeout)
+            .max(Duration::compareTo)
+            .orElse(Duration.ZERO);
     return reads.run(
         newest().state().table(),
         maxWait,

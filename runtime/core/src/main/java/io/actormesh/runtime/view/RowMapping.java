@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * depending on how its events are batched.
  */
 record RowMapping<R>(
-    Class<R> type, CompositeShape shape, StoredCodec codec, List<RowField> fields, ViewTable table) {
+    Class<R> type,
+    CompositeShape shape,
+    StoredCodec codec,
+    List<RowField> fields,
+    ViewTable table) {
 
   private static final int MAX_ROW_BYTES = 256 * 1024;
   private static final int MAX_INDEX_FIELDS = 8;

@@ -113,7 +113,8 @@ public final class View<R> {
         || previous.version() >= version()) {
       throw new IllegalArgumentException(
           "previous: %s of %s (expected: view %s of %s with a version below %s)"
-              .formatted(previous, previous.table().service(), name(), table().service(), version()));
+              .formatted(
+                  previous, previous.table().service(), name(), table().service(), version()));
     }
     if (predecessor != null) {
       throw new IllegalArgumentException(

@@ -5,8 +5,8 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 
 /**
- * The failures of queries. An HTTP route may pass them to its client, so they contain neither stored
- * values nor the messages of the database.
+ * The failures of queries. An HTTP route may pass them to its client, so they contain neither
+ * stored values nor the messages of the database.
  */
 final class ViewFailures {
 
@@ -22,14 +22,15 @@ final class ViewFailures {
 
   static MeshFailure invalidLimit(int limit) {
     return of(
-        FailureCode.BAD_REQUEST, "limit: " + limit + " (expected: 1 to " + ViewQuery.MAX_LIMIT + ")");
+        FailureCode.BAD_REQUEST,
+        "limit: " + limit + " (expected: 1 to " + ViewQuery.MAX_LIMIT + ")");
   }
 
   static MeshFailure invalidCursor() {
     return of(
         FailureCode.BAD_REQUEST,
-        "cursor: invalid value (expected: the cursor of a page of the same query, or an empty string"
-            + " for the first page)");
+        "cursor: invalid value (expected: the cursor of a page of the same query, or an empty"
+            + " string for the first page)");
   }
 
   private static MeshFailure of(FailureCode code, String message) {

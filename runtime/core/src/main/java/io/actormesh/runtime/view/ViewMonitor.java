@@ -59,7 +59,11 @@ final class ViewMonitor {
    *
    * @param writer the processor of the view's events, or null if this node does not host the source
    */
-  ViewMonitor(View<?> view, ViewState state, @Nullable EventProcessor writer, LocalViews.Environment environment) {
+  ViewMonitor(
+      View<?> view,
+      ViewState state,
+      @Nullable EventProcessor writer,
+      LocalViews.Environment environment) {
     this.state = state;
     this.table = view.table();
     this.eventTypes = view.eventTypes();
@@ -170,7 +174,8 @@ final class ViewMonitor {
   }
 
   private boolean hasReachedTarget(RegisteredConsumer consumer) {
-    Instant target = buildTarget == null ? environment.clock().instant().plus(MAX_CLOCK_SKEW) : buildTarget;
+    Instant target =
+        buildTarget == null ? environment.clock().instant().plus(MAX_CLOCK_SKEW) : buildTarget;
     buildTarget = target;
     ConsumerBacklog backlog = state.consumers().backlog(consumer);
     return !backlog.truncated() && backlog.oldest().map(target::isBefore).orElse(true);

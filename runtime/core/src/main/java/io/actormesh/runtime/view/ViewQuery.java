@@ -50,8 +50,8 @@ public interface ViewQuery<R> {
    * indexed fields change in the meantime.
    *
    * @param limit the maximum number of rows, from 1 to {@link #MAX_LIMIT}
-   * @param cursor the {@linkplain ViewPage#next() cursor} of the previous page of the same query, or
-   *     an empty string for the first page
+   * @param cursor the {@linkplain ViewPage#next() cursor} of the previous page of the same query,
+   *     or an empty string for the first page
    */
   CompletionStage<ViewPage<R>> page(int limit, String cursor);
 }

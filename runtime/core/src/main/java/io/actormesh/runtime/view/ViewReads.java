@@ -21,7 +21,9 @@ final class ViewReads {
 
   private static final Logger LOG = LoggerFactory.getLogger(ViewReads.class);
 
-  /** The limit applies separately to reads that await a key, so that they cannot crowd out others. */
+  /**
+   * The limit applies separately to reads that await a key, so that they cannot crowd out others.
+   */
   private static final int MAX_IN_FLIGHT = 1024;
 
   /** The time limit of a read, in addition to the time for which it may await a key. */
@@ -105,7 +107,9 @@ final class ViewReads {
 
   private <T> void complete(CompletableFuture<T> result, T value, @Nullable Throwable failure) {
     Runnable completion =
-        failure == null ? () -> result.complete(value) : () -> result.completeExceptionally(failure);
+        failure == null
+            ? () -> result.complete(value)
+            : () -> result.completeExceptionally(failure);
     try {
       environment.callbacks().execute(completion);
     } catch (RejectedExecutionException stopped) {

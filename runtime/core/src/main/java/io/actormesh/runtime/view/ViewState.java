@@ -75,8 +75,8 @@ final class ViewState {
   }
 
   /**
-   * Returns the consumer, whose registration is complete by the time that the view is ready.
-   * Blocks if the cached copy is older than that.
+   * Returns the consumer, whose registration is complete by the time that the view is ready. Blocks
+   * if the cached copy is older than that.
    */
   RegisteredConsumer activeConsumer() {
     RegisteredConsumer consumer = snapshot.consumer();
@@ -103,8 +103,9 @@ final class ViewState {
               .formatted(table, table.service(), table.consumer());
       case READY -> "The " + table + " is ready";
       case REFUSED ->
-          ("The %s cannot be built, because entities of %s have deleted their first events (number of"
-                  + " keys: %s). Keep using the previous version, or erase these keys and increase the version")
+          ("The %s cannot be built, because entities of %s have deleted their first events (number"
+               + " of keys: %s). Keep using the previous version, or erase these keys and increase"
+               + " the version")
               .formatted(table, table.service(), consumer == null ? 0 : consumer.incompleteKeys());
     };
   }

@@ -4,7 +4,9 @@ package io.actormesh.runtime.view;
 public enum ViewStatus {
   /** No host of the source has declared the version yet, or an operator has retired it. */
   ABSENT,
-  /** Earlier events are still being applied, or a host of the source does not declare the version. */
+  /**
+   * Earlier events are still being applied, or a host of the source does not declare the version.
+   */
   BUILDING,
   /** The table has been built and follows new events. */
   READY,

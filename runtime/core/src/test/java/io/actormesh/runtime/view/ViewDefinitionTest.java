@@ -24,7 +24,8 @@ class ViewDefinitionTest {
   record Reordered(
       List<Line> lines, BigDecimal total, Instant placedAt, long count, String customer) {}
 
-  record Nested(String customer, long count, Instant placedAt, BigDecimal total, List<Ping> lines) {}
+  record Nested(
+      String customer, long count, Instant placedAt, BigDecimal total, List<Ping> lines) {}
 
   record Reserved(String meshKey) {}
 
@@ -117,11 +118,13 @@ class ViewDefinitionTest {
     Instant time = Instant.EPOCH;
     BigDecimal one = BigDecimal.ONE;
 
-    assertUnstorable(new Row("a\0", 1, time, one, List.of()), "customer contains the character NUL");
+    assertUnstorable(
+        new Row("a\0", 1, time, one, List.of()), "customer contains the character NUL");
     assertUnstorable(new Row("\uD800", 1, time, one, List.of()), "customer contains an unpaired");
     assertUnstorable(new Row("a".repeat(1500), 1, time, one, List.of()), "customer has 1500 bytes");
     assertUnstorable(new Row("a", 1, Instant.MAX, one, List.of()), "placedAt is outside the years");
-    assertUnstorable(new Row("a", 1, time, one.scaleByPowerOfTen(2000), List.of()), "total has more");
+    assertUnstorable(
+        new Row("a", 1, time, one.scaleByPowerOfTen(2000), List.of()), "total has more");
     assertUnstorable(new Row("a", 1, time, one, List.of(new Line("\0"))), "lines contains");
     assertUnstorable(
         new Row("a", 1, time, one, List.of(new Line("a".repeat(300_000)))), "at most 262144");
