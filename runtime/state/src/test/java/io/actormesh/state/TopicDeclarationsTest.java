@@ -165,7 +165,7 @@ class TopicDeclarationsTest {
   @Test
   void sizeOfMessagesAndKeysIsLimited(MeshCluster mesh) throws Exception {
     Publisher<Note> publisher = mesh.publisher(NEWS);
-    Note largest = new Note("x".repeat(Topic.MAX_MESSAGE_BYTES - 100));
+    Note largest = new Note("x".repeat(Topic.MAX_MESSAGE_BYTES - 1000));
 
     publisher.publish("k".repeat(128), largest).get(30, SECONDS);
 

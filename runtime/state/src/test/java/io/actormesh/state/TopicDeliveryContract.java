@@ -39,6 +39,8 @@ abstract class TopicDeliveryContract {
 
   private static final Topic<Note> BRIEF =
       Topic.of("brief", Note.class).withRetention(Duration.ofSeconds(1));
+  private static final Topic<Note> UNREAD =
+      Topic.of("unread", Note.class).withRetention(Duration.ofSeconds(1));
   private static final Topic<Note> VOTES = Topic.of("votes", Note.class);
 
   private final Inbox mail = new Inbox("mail");
@@ -73,7 +75,7 @@ abstract class TopicDeliveryContract {
 
   private void declare(MeshNodeBuilder node, int index) {
     if (index < 2) {
-      node.host(NEWS).host(BRIEF).host(VOTES);
+      node.host(NEWS).host(BRIEF).host(VOTES).host(UNREAD);
     } else if (index == 2) {
       node.host(mail.contract, mail::create)
           .host(keyed.contract, Placement.keyed("key"), key -> keyed.create())
@@ -271,9 +273,28 @@ abstract class TopicDeliveryContract {
   }
 
   @Test
+  void retentionDeletesMoreMessagesThanFitInOneBatch() throws Exception {
+    publish(NEWS, "bulk", "bulk");
+    // Copy the message into a topic without subscribers, as expired messages of 3 and 1,800 keys.
+    for (String rows : List.of("mod(x, 3)), x + 1", "x + 3), 1")) {
+      Sql.execute(
+          url,
+          "insert into event_journal (persistence_id, sequence_number, writer, write_timestamp,"
+              + " adapter_manifest, event_ser_id, event_ser_manifest, event_payload)"
+              + (" select concat('actormesh-topic|unread|k|', " + rows + ", writer, 1,")
+              + " adapter_manifest, event_ser_id, event_ser_manifest, event_payload"
+              + " from event_journal, generate_series(1, 1800) as numbers(x) where "
+              + ofKeys("news", "bulk"));
+    }
+
+    eventually(() -> assertThat(stored("unread", "")).isZero());
+    assertThat(stored("news", "bulk")).isEqualTo(1);
+  }
+
+  @Test
   void recoveryDoesNotReplayMessages() throws Exception {
     publish(NEWS, "replay", "replay-1");
-    awaitNoBacklog("mail-from-news");
+    mesh.awaitConsumers("mail-from-news", "keyed-from-news", "single-from-news");
     String ofKey = " where sequence_number = 1 and " + ofKeys("news", "replay");
     Sql.execute(url, "update event_journal set event_ser_manifest = 'unreadable'" + ofKey);
     mesh.entities("news").passivate("replay").toCompletableFuture().get(30, SECONDS);

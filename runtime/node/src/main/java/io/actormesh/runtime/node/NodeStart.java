@@ -117,15 +117,16 @@ final class NodeStart {
         .thenCompose(synced -> runStep("prepare the views", node::startViews))
         .thenCompose(prepared -> runStep("start the hosted services", node.hosting()::hostPlanned))
         .thenCompose(hosted -> runStep("wait for new views", node.views()::awaitShortBuilds))
-        .thenCompose(built -> startTopics())
-        .thenCompose(subscribed -> startGuardian())
+        .thenCompose(built -> startGuardian())
         // Wait for the first health check results, so that a started node reports the actual health
         // of its services.
         .thenCompose(started -> runStep("run the health checks", node.health()::whenChecked))
         .thenCompose(checked -> withBindTimeout(runStep("open the HTTP port", this::openIngress)))
         .thenCompose(open -> runStep("warm up", awaitWarmUp))
         .thenCompose(open -> runStep("announce readiness", this::publishReady))
-        .thenApply(confirmed -> becomeReady());
+        // A node can call the topics that it hosts only after it has announced its readiness.
+        .thenCompose(confirmed -> startTopics())
+        .thenApply(subscribed -> becomeReady());
   }
 
   private <T> CompletionStage<T> runStep(String name, Supplier<CompletionStage<T>> next) {

@@ -2,8 +2,9 @@ package io.actormesh.runtime.events.topic;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.IdempotencyScope;
-import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.MessageHandler;
@@ -26,23 +27,19 @@ public final class Relay<T, C> {
 
   private final Subscription<T, C> subscription;
   private final MessageHandler<T, C> handler;
-  private final ServiceClient<C> service;
+  private final Clients clients;
 
   private Relay(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, ServiceClient<C> service) {
+      Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
     this.subscription = subscription;
     this.handler = handler;
-    this.service = service;
+    this.clients = clients;
   }
 
-  /**
-   * Creates the behavior.
-   *
-   * @param service the client through which the subscribing service calls itself
-   */
+  /** Creates the behavior of a relay. */
   public static <T, C> Behavior<Command> create(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, ServiceClient<C> service) {
-    Relay<T, C> relay = new Relay<>(subscription, handler, service);
+      Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
+    Relay<T, C> relay = new Relay<>(subscription, handler, clients);
     return Behaviors.receive(Command.class).onMessage(Deliver.class, relay::onDeliver).build();
   }
 
@@ -73,8 +70,26 @@ public final class Relay<T, C> {
     return requireNonNull(
         handler.handle(
             new Event<>(delivery.key(), delivery.sequenceNumber(), delivery.timestamp(), value),
-            scope.bind(service.onBehalfOf(delivery.replyTo()))),
+            scope.bind(clients.client(subscription.subscriber(), parent()))),
         "The message handler returned null (expected: a CompletionStage)");
+  }
+
+  /**
+   * Returns the context of the current delivery, with the subscribing service in place of the relay.
+   * The service then calls itself, as it does for a reminder, and needs no access rule.
+   */
+  private CallContext parent() {
+    CallContext call = CallContext.current().orElseThrow();
+    return new CallContext(
+        subscription.subscriber().name(),
+        call.operation(),
+        call.caller(),
+        call.priority(),
+        call.deadlineNanos(),
+        call.attempt(),
+        call.trace(),
+        call.identity(),
+        call.baggage());
   }
 
   private static StatusReply<Done> toReply(@Nullable Object result, @Nullable Throwable failure) {

@@ -29,7 +29,7 @@ public final class TopicFailures {
   }
 
   static boolean isReplyLost(Throwable failure) {
-    return failure instanceof MeshFailure mesh && mesh.code().code().equals("MESH-REPLY-LOST");
+    return failure instanceof MeshFailure mesh && mesh.code() == FailureCode.REPLY_LOST;
   }
 
   /** Returns the failure that a publisher receives. */

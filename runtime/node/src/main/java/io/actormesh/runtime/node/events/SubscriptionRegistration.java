@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node.events;
 
+import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Subscription;
@@ -93,7 +94,7 @@ final class SubscriptionRegistration {
   }
 
   private boolean isHosted() {
-    return !node.registry().get().instances(subscription.topic().name()).isEmpty();
+    return node.registry().get().instances(subscription.topic().name()).stream().anyMatch(ServiceInstance::selectable);
   }
 
   private void onSuccess() {

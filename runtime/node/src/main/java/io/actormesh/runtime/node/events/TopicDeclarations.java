@@ -32,10 +32,8 @@ public final class TopicDeclarations {
       return RelayProtocol.contract(subscription.name());
     }
 
-    /** Creates the relay. Its calls come from the subscribing service, like those of reminders. */
-    Behavior<RelayProtocol.Command> relay(NodeClients clients) {
-      return Relay.create(
-          subscription, handler, clients.forService(service()).client(subscription.subscriber()));
+    Behavior<RelayProtocol.Command> relay(NodeClients node) {
+      return Relay.create(subscription, handler, node.clients());
     }
   }
 

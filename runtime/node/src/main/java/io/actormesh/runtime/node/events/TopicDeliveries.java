@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node.events;
 
+import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerSettings;
@@ -49,14 +50,18 @@ final class TopicDeliveries {
     // A consumer that failed to start has logged the reason, and is started again.
     running.values().removeIf(CompletableFuture::isCompletedExceptionally);
     stopping.values().removeIf(CompletableFuture::isDone);
-    if (running.keySet().containsAll(relays)) {
+    // A relay on a starting node would only cause failed attempts.
+    List<String> waiting =
+        relays.stream()
+            .filter(name -> !running.containsKey(name) && !stopping.containsKey(name))
+            .filter(name -> registry.instances(name).stream().anyMatch(ServiceInstance::selectable))
+            .toList();
+    if (waiting.isEmpty()) {
       return;
     }
     for (RegisteredConsumer consumer : store.consumers()) {
-      String name = consumer.name();
-      boolean needed = consumer.source().service().equals(topic) && relays.contains(name);
-      if (needed && !running.containsKey(name) && !stopping.containsKey(name)) {
-        start(name);
+      if (consumer.source().service().equals(topic) && waiting.contains(consumer.name())) {
+        start(consumer.name());
       }
     }
   }
