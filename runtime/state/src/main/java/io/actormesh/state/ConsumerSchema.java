@@ -97,7 +97,8 @@ final class ConsumerSchema {
       """;
 
   /**
-   * The function that marks new events as pending. JIT compilation is disabled because {@code
+   * The function that marks new events as pending. Its first query is cheaper than starting the
+   * INSERT, which matters to services without consumers. JIT compilation is disabled because {@code
    * enable_seqscan = off} inflates the estimated cost of reading the small registry.
    */
   private static final String CAPTURE_FUNCTION =
@@ -105,6 +106,10 @@ final class ConsumerSchema {
       CREATE OR REPLACE FUNCTION actormesh_capture_events() RETURNS trigger
         LANGUAGE plpgsql SET search_path FROM CURRENT SET jit = off AS $$
       BEGIN
+        IF NOT EXISTS (SELECT FROM actormesh_consumer c, inserted e
+            WHERE starts_with(e.{persistenceId}, c.id_prefix) AND c.name IS NOT NULL) THEN
+          RETURN NULL;
+        END IF;
         INSERT INTO actormesh_pending
             (consumer_id, partition_id, entity_key, first_number, last_number, since)
           SELECT c.id, actormesh_partition(substr(e.id, length(c.id_prefix) + 1), c.partitions),
