@@ -81,7 +81,8 @@ class ConsumerMigrationTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContainingAll("PrintTables", "consumers", "create-tables");
 
-      String script = ConsumerSchema.script(database, ConsumerSchema.journal(ConfigFactory.load()));
+      String script = PrintTables.script(database.name(), "consumers");
+      Sql.execute(url, PrintTables.script(database.name(), "idempotency-keys"));
       Sql.execute(url, script);
       Sql.execute(url, script);
       RegisteredConsumer consumer = db.register(registration);

@@ -1,11 +1,15 @@
 package io.actormesh.state;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 import static io.actormesh.state.Stages.get;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.MeshCluster;
@@ -50,11 +54,12 @@ class ReleasedDataTest {
     Sql.execute(url, "delete from event_journal where sequence_number <= 20");
     Sql.execute(url, "update actormesh_reminder set due = 1, next_try = 1");
 
+    List<String> consumed = new CopyOnWriteArrayList<>();
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
             .config(PostgresServer.settings(url) + "actormesh.services.default.deadline = 30 s")
-            .each((node, index) -> host(node))
+            .each((node, index) -> host(node, consumed))
             .start()) {
       assertThat(
               get(
@@ -74,14 +79,21 @@ class ReleasedDataTest {
                           .<Lease.Log>ask(replyTo -> new Lease.Show("book", replyTo)))
                       .came()
                       .contains("return"));
+      // The consumer receives the two stored events that remain, and the new one.
+      await().atMost(30, SECONDS).until(() -> consumed.size() >= 3);
+      assertThat(consumed).containsExactly(CART + " 21", CART + " 22", CART + " 23");
     }
   }
 
-  private static void host(MeshNodeBuilder node) {
+  private static void host(MeshNodeBuilder node, List<String> consumed) {
     node.host(
             Cart.CONTRACT,
             Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
             Cart::create)
+        .consume(
+            EventConsumer.fromBeginning("audit", Cart.CONTRACT, Cart.Event.class),
+            (event, clients) ->
+                CompletableFuture.completedFuture(consumed.add(event.key() + " " + event.sequenceNumber())))
         .host(Counter.CONTRACT, Placement.keyed("name").storing(Counter.Count.class), Counter::new)
         .hostWith(
             Lease.CONTRACT,
