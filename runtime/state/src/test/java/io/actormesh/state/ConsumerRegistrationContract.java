@@ -1,5 +1,15 @@
 package io.actormesh.state;
 
+import static io.actormesh.state.ConsumerFixture.insert;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.RegisteredConsumer.Phase;
 import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -7,16 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.RegisteredConsumer.Phase;
-import static io.actormesh.state.ConsumerFixture.acknowledgement;
-import static io.actormesh.state.ConsumerFixture.insert;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** Tests the registration and retirement of consumers. */
 abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
@@ -80,7 +80,7 @@ abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
         }
         RegisteredConsumer consumer = results.get(0).get();
         assertThat(results.get(1).get()).isEqualTo(consumer).isEqualTo(results.get(2).get());
-        assertThat(store.backlog(consumer).events()).isEqualTo(keys * 13);
+        assertThat(store.backlog(consumer).events()).isEqualTo(keys * 13L);
         assertThat(db.keys(consumer)).hasSize(keys).doesNotHaveDuplicates();
         assertThat(consumer.incompleteKeys()).isZero();
       } finally {
