@@ -1,17 +1,18 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.Set;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.EventPosition;
-import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The statements that remove pending events. An acknowledgement names a range of sequence numbers
  * and the writer of its last event. It therefore affects neither a later event that commits
@@ -151,7 +152,10 @@ final class Acknowledgements {
 
   @CanIgnoreReturnValue
   private static int[] run(
-      Connection connection, NumberedSql sql, RegisteredConsumer consumer, List<Acknowledgement> all)
+      Connection connection,
+      NumberedSql sql,
+      RegisteredConsumer consumer,
+      List<Acknowledgement> all)
       throws SQLException {
     return Jdbc.batch(
         connection, sql.text(), all.stream().map(each -> arguments(sql, consumer, each)).toList());

@@ -1,12 +1,13 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Instant;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Marks the events that precede a consumer's registration as pending, with one row for each key.
  *

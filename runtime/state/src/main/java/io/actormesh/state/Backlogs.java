@@ -1,15 +1,16 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ConsumerBacklog;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.Duration;
-import io.actormesh.runtime.state.ConsumerBacklog;
+
 /**
  * Counts the pending events of consumers. A counter would be a contended row in every write, so
  * this class scans the rows and caches large results instead. It is thread-safe.

@@ -1,26 +1,26 @@
 package io.actormesh.state;
 
-import java.util.Set;
-import java.util.List;
-import java.util.Map;
-import java.util.Locale;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.pekko.serialization.Serialization;
 import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.ConsumerStore.Listener;
 import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.StoringService;
-import io.actormesh.runtime.state.ConsumerStore.Listener;
 import io.actormesh.state.BatchingJournal.Insert;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
+import org.apache.pekko.serialization.Serialization;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The listeners for the commits of one actor system. This is a Pekko extension because Pekko, not

@@ -1,14 +1,13 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Optional;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.Duration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.PendingKey;
+import java.util.List;
+
 /**
  * Deletes the pending rows of retired consumers, and the events whose deletion had to wait for a
  * consumer. Several nodes may run it concurrently. All methods block.

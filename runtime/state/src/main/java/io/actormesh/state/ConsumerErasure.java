@@ -1,11 +1,12 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+
 /**
  * The part of an entity's erasure that concerns consumers. It relies only on the registry, so it
  * also works on a node that declares no consumer. All methods block.
@@ -69,7 +70,8 @@ final class ConsumerErasure {
         deleted += eraseDerived(transaction, consumer, consumer.derivedTable().get(), id);
       }
     }
-    Jdbc.update(transaction, "DELETE FROM actormesh_deferred_deletion WHERE persistence_id = ?", id);
+    Jdbc.update(
+        transaction, "DELETE FROM actormesh_deferred_deletion WHERE persistence_id = ?", id);
     deleted += deleteEntity.execute(transaction);
     // The trigger retains events if a write or a registration has committed since the check.
     if (Jdbc.exists(transaction, remainingSql, id)) {

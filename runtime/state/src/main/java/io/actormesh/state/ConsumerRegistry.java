@@ -1,18 +1,20 @@
 package io.actormesh.state;
 
 import static java.util.Objects.requireNonNullElse;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.ResultSet;
-import java.util.List;
-import java.util.Optional;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.state.EventSource;
+
 import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
-import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** Access to the table of registered consumers. All methods block. */
 final class ConsumerRegistry {
 

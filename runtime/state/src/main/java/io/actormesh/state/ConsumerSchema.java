@@ -1,7 +1,8 @@
 package io.actormesh.state;
 
-import java.util.List;
 import com.typesafe.config.Config;
+import java.util.List;
+
 /**
  * The tables and triggers of event consumers, in format 1.
  *
@@ -63,8 +64,8 @@ final class ConsumerSchema {
       """;
 
   /**
-   * The equivalent of {@code HeldPartitions.partitionOf}: FNV-1a over UTF-16 code units, followed by
-   * the MurmurHash3 finalizer. The hash is held in two 32-bit halves, because PostgreSQL has no
+   * The equivalent of {@code HeldPartitions.partitionOf}: FNV-1a over UTF-16 code units, followed
+   * by the MurmurHash3 finalizer. The hash is held in two 32-bit halves, because PostgreSQL has no
    * wrapping multiplication.
    */
   private static final String PARTITION_FUNCTION =

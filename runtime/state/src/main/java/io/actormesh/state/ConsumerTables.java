@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.StateSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.actormesh.runtime.state.StateSettings;
+
 /** A helper that creates and verifies the tables and triggers of consumers. All methods block. */
 final class ConsumerTables {
 
@@ -85,7 +86,8 @@ final class ConsumerTables {
       }
       if (SqlErrors.isLockTimeout(e)) {
         throw new SQLException(
-            "Cannot add the triggers for consumers while an open write or a vacuum locks the journal",
+            "Cannot add the triggers for consumers while an open write or a vacuum locks the"
+                + " journal",
             e.getSQLState());
       }
       throw e;

@@ -1,13 +1,14 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.PendingKey;
-import io.actormesh.runtime.state.DeliveryFailure;
+
 /**
  * Access to the failures of deliveries. A failure is stored in the pending row of its event, so it
  * disappears with that row. All methods block.

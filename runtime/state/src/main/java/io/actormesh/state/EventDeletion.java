@@ -1,11 +1,12 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.PendingKey;
+
 /**
  * The deletion of events that consumers may still need. Such events are only marked as deleted,
  * which hides them from recovery. A row in {@code actormesh_deferred_deletion} requests the removal
@@ -58,7 +59,8 @@ final class EventDeletion {
   void deleteUpTo(Connection transaction, String id, long upTo) throws SQLException {
     Jdbc.update(transaction, markSql, id, upTo);
     // Like the plugin, keep the last marked event, which preserves the highest sequence number.
-    long last = number(transaction, lastMarkedSql, id, number(transaction, lastMarkedSql, id, upTo) - 1);
+    long last =
+        number(transaction, lastMarkedSql, id, number(transaction, lastMarkedSql, id, upTo) - 1);
     List<RegisteredConsumer> consumers =
         Tables.existsInTransaction(transaction, "actormesh_consumer")
             ? ConsumerRegistry.all(transaction)
@@ -75,7 +77,8 @@ final class EventDeletion {
   boolean resume(Connection connection, List<RegisteredConsumer> consumers, String id)
       throws SQLException {
     long limit =
-        Math.min(number(connection, LAST_DEFERRED, id), lowestNeeded(connection, consumers, id) - 1);
+        Math.min(
+            number(connection, LAST_DEFERRED, id), lowestNeeded(connection, consumers, id) - 1);
     long first = number(connection, firstMarkedSql, id, limit);
     long last = first == 0 ? limit : Math.min(limit, first + ROWS - 1);
     return Connections.inTransaction(

@@ -1,18 +1,18 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collections;
 import java.time.InstantSource;
-import org.jspecify.annotations.Nullable;
-import org.jetbrains.annotations.ApiStatus;
-import io.actormesh.runtime.state.RegisteredConsumer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import org.h2.api.Trigger;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The H2 equivalent of the PostgreSQL triggers in {@link ConsumerSchema}. Databases store the name
@@ -43,7 +43,12 @@ public final class H2JournalTrigger implements Trigger {
 
   @Override
   public void init(
-      Connection connection, String schema, String trigger, String table, boolean before, int type) {
+      Connection connection,
+      String schema,
+      String trigger,
+      String table,
+      boolean before,
+      int type) {
     this.schema = schema;
     this.table = table;
   }
@@ -64,7 +69,14 @@ public final class H2JournalTrigger implements Trigger {
       String key = consumer.source().keyOf(id);
       int partition = consumer.source().partitionOf(key);
       Jdbc.update(
-          connection, INSERT_PENDING, consumer.id(), partition, key, number, number, clock.millis());
+          connection,
+          INSERT_PENDING,
+          consumer.id(),
+          partition,
+          key,
+          number,
+          number,
+          clock.millis());
     }
   }
 
@@ -105,7 +117,9 @@ public final class H2JournalTrigger implements Trigger {
         deleted++;
       }
       return new Columns(
-          empty.findColumn(primaryKey.get(1)) - 1, empty.findColumn(primaryKey.get(2)) - 1, deleted);
+          empty.findColumn(primaryKey.get(1)) - 1,
+          empty.findColumn(primaryKey.get(2)) - 1,
+          deleted);
     }
   }
 

@@ -1,14 +1,14 @@
 package io.actormesh.state;
 
-import java.sql.Statement;
-import java.util.Optional;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Utility methods that run a statement with positional parameters. */
@@ -38,7 +38,9 @@ final class Jdbc {
     }
   }
 
-  /** Runs a statement once for each array of parameters, and returns the numbers of changed rows. */
+  /**
+   * Runs a statement once for each array of parameters, and returns the numbers of changed rows.
+   */
   @CanIgnoreReturnValue
   static int[] batch(Connection connection, String sql, List<Object[]> parameters)
       throws SQLException {

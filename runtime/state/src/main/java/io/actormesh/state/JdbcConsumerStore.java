@@ -1,29 +1,29 @@
 package io.actormesh.state;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Map;
+import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.Collection;
-import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import javax.sql.DataSource;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import org.apache.pekko.serialization.SerializationExtension;
-import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.EventPosition;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.PendingKey;
-import io.actormesh.runtime.state.DeliveryFailure;
-import io.actormesh.runtime.state.ConsumerBacklog;
-import io.actormesh.runtime.state.StoreUnavailableException;
-import io.actormesh.runtime.state.StateSettings;
-import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
-import io.actormesh.state.PooledStatements.Work;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.serialization.SerializationExtension;
 
 /** The {@link ConsumerStore} for PostgreSQL and H2. It uses the connection pool of the journal. */
 final class JdbcConsumerStore implements ConsumerStore {

@@ -1,18 +1,12 @@
 package io.actormesh.state;
 
-import scala.jdk.javaapi.CollectionConverters;
-import org.apache.pekko.persistence.journal.EventAdapters;
-import org.apache.pekko.persistence.journal.EventAdapter;
-import org.apache.pekko.persistence.Persistence;
-import java.util.function.Supplier;
-import io.actormesh.runtime.state.view.ViewStore;
-import java.util.Optional;
-import io.actormesh.runtime.state.ConsumerStore;
 import com.typesafe.config.Config;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -20,10 +14,16 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.jdbc.db.SlickDatabase;
 import org.apache.pekko.persistence.jdbc.db.SlickExtension;
 import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
+import org.apache.pekko.persistence.journal.EventAdapter;
+import org.apache.pekko.persistence.journal.EventAdapters;
+import scala.jdk.javaapi.CollectionConverters;
 import slick.jdbc.hikaricp.HikariCPJdbcDataSource;
 
 /**

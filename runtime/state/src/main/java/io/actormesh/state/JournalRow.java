@@ -1,11 +1,11 @@
 package io.actormesh.state;
 
-import java.time.Instant;
-import io.actormesh.runtime.state.StoredEvent;
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.state.StoredEvent;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.PersistentRepr$;
@@ -62,9 +62,15 @@ record JournalRow(
 
     /** Returns this value as an event for consumers, without deserializing it. */
     StoredEvent toEvent(
-        String key, long number, String writer, long timestamp, String adapterManifest, Serialization serialization) {
+        String key,
+        long number,
+        String writer,
+        long timestamp,
+        String adapterManifest,
+        Serialization serialization) {
       Instant time = Instant.ofEpochMilli(timestamp);
-      return new StoredEvent(key, number, writer, time, adapterManifest, bytes.length, () -> read(serialization));
+      return new StoredEvent(
+          key, number, writer, time, adapterManifest, bytes.length, () -> read(serialization));
     }
   }
 

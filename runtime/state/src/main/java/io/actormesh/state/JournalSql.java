@@ -89,7 +89,8 @@ record JournalSql(String insert, String insertTagged, String select, String sele
     StringJoiner clauses = new StringJoiner(", ", "WITH ", "");
     int number = 0;
     for (ExtraRow.Statement extra : extras) {
-      clauses.add("extra" + number++ + " AS (" + SqlTemplate.expandArrays(extra.postgresql()) + ")");
+      clauses.add(
+          "extra" + number++ + " AS (" + SqlTemplate.expandArrays(extra.postgresql()) + ")");
     }
     return insert.startsWith("WITH ")
         ? clauses + ", " + insert.substring("WITH ".length())

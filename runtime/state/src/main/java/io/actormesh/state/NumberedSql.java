@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
+
 /**
  * A statement that refers to its parameters as {@code ?1} to {@code ?9}, so that it can use a
  * parameter several times. JDBC has only positional parameters.

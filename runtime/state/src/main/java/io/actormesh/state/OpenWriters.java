@@ -2,10 +2,11 @@ package io.actormesh.state;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashSet;
 import java.util.concurrent.ConcurrentHashMap;
+
 /**
  * Tracks the transactions that were writing to the journal when a change of the registry committed.
  * Their triggers may have run before the change. This class only polls the database's locks, so it

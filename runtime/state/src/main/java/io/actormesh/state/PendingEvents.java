@@ -1,17 +1,17 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.pekko.serialization.Serialization;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.EventPosition;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.PendingKey;
-import io.actormesh.state.JournalRow.Value;
 
 /** The query for the pending events of one key. All methods block. */
 final class PendingEvents {
@@ -34,7 +34,8 @@ final class PendingEvents {
   private static final String SELECT =
       "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
           + (" {eventPayload}, (SELECT last_number" + FIRST_ROW)
-          + ", {adapterManifest} FROM {event_journal} WHERE {persistenceId} = ?4 AND {sequenceNumber} >="
+          + ", {adapterManifest} FROM {event_journal} WHERE {persistenceId} = ?4 AND"
+          + " {sequenceNumber} >="
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
 
@@ -51,7 +52,11 @@ final class PendingEvents {
 
   /** Implements {@link ConsumerStore#events}. */
   List<StoredEvent> read(
-      Connection connection, RegisteredConsumer consumer, String key, EventPosition after, int limit)
+      Connection connection,
+      RegisteredConsumer consumer,
+      String key,
+      EventPosition after,
+      int limit)
       throws SQLException {
     List<Row> rows = select(connection, consumer, key, after, limit);
     if (rows.isEmpty() && after.equals(EventPosition.START)) {
@@ -71,7 +76,11 @@ final class PendingEvents {
   }
 
   private List<Row> select(
-      Connection connection, RegisteredConsumer consumer, String key, EventPosition after, int limit)
+      Connection connection,
+      RegisteredConsumer consumer,
+      String key,
+      EventPosition after,
+      int limit)
       throws SQLException {
     EventSource source = consumer.source();
     return Jdbc.query(
@@ -80,7 +89,13 @@ final class PendingEvents {
         row ->
             new Row(
                 Value.from(row, 4)
-                    .toEvent(key, row.getLong(1), row.getString(2), row.getLong(3), row.getString(8), serialization),
+                    .toEvent(
+                        key,
+                        row.getLong(1),
+                        row.getString(2),
+                        row.getLong(3),
+                        row.getString(8),
+                        serialization),
                 row.getLong(7)),
         select.arguments(
             consumer.id(),

@@ -1,19 +1,20 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.ResultSet;
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Optional;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.time.Instant;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.PendingKey;
-import io.actormesh.runtime.state.DeliveryFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * Queries for the keys that have pending events. Each query starts at a position in the primary key
  * and has a limit, so that its cost depends neither on the backlog nor on the dead rows before that
@@ -131,6 +132,9 @@ final class PendingKeys {
             ? Optional.empty()
             : Optional.of(
                 new DeliveryFailure(
-                    failed, row.getInt(5), row.getString(6), Instant.ofEpochMilli(row.getLong(7)))));
+                    failed,
+                    row.getInt(5),
+                    row.getString(6),
+                    Instant.ofEpochMilli(row.getLong(7)))));
   }
 }

@@ -67,7 +67,10 @@ public final class PortableJournal extends BatchingJournal {
   int insert(Connection connection, List<Insert> events) throws SQLException {
     // The primary key detects a concurrent writer that commits between this check and the insert.
     requireExpectedHighest(connection, events);
-    boolean singleStatement = events.size() == 1 && events.get(0).row().tags().isEmpty() && events.get(0).extraRows().isEmpty();
+    boolean singleStatement =
+        events.size() == 1
+            && events.get(0).row().tags().isEmpty()
+            && events.get(0).extraRows().isEmpty();
     try {
       return singleStatement
           ? insertRows(connection, events)

@@ -19,8 +19,8 @@ public final class PrintTables {
    * <ul>
    *   <li>{@code consumers}: the script for event consumers, views and topics, which adds triggers
    *       to the journal table
-   *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database whose other tables
-   *       were created by an earlier release
+   *   <li>{@code idempotency-keys}: the table of idempotency keys, for a database whose other
+   *       tables were created by an earlier release
    *   <li>{@code views} and class names: the tables of the views in the classes' static fields
    * </ul>
    */
@@ -43,7 +43,9 @@ public final class PrintTables {
     if (ConsumerSchema.supports(database) && args[1].equals("consumers") && args.length == 2) {
       return ConsumerSchema.script(database, ConsumerSchema.journal(ConfigFactory.load()));
     }
-    if (ConsumerSchema.supports(database) && args[1].equals("idempotency-keys") && args.length == 2) {
+    if (ConsumerSchema.supports(database)
+        && args[1].equals("idempotency-keys")
+        && args.length == 2) {
       return IdempotencySql.schema(database);
     }
     if (ConsumerSchema.supports(database) && args[1].equals("views") && args.length > 2) {

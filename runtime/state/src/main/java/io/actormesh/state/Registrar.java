@@ -1,20 +1,20 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Locale;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.Duration;
-import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
 import io.actormesh.state.ConsumerRegistry.Entry;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Takes the registration of a consumer through its {@linkplain Phase phases}. Each step is a short
@@ -99,7 +99,8 @@ final class Registrar {
               source.service(),
               source.idPrefix());
     } else if (!stored.derivedTable().equals(registration.derivedTable())) {
-      problem = stored.derivedTable().map(t -> "for the table " + t.table()).orElse("without a table");
+      problem =
+          stored.derivedTable().map(t -> "for the table " + t.table()).orElse("without a table");
     } else {
       return;
     }

@@ -1,13 +1,5 @@
 package io.actormesh.state;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Timeout;
 import static io.actormesh.state.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,8 +10,16 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.testkit.MeshCluster;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the erasure and the persistence IDs of entities whose events have a consumer. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)

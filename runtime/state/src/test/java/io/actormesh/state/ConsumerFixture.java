@@ -1,31 +1,31 @@
 package io.actormesh.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.time.Duration;
-import java.nio.file.Path;
-import com.typesafe.config.ConfigFactory;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.EventPosition;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.PendingKey;
-import io.actormesh.runtime.state.StoreUnavailableException;
-import io.actormesh.runtime.state.StateSettings;
-import io.actormesh.runtime.state.StateDatabase;
-import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StoredEvent;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** A {@link ConsumerStore} and a journal in a local actor system, with helpers to write events. */
@@ -44,7 +44,8 @@ final class ConsumerFixture implements AutoCloseable {
   }
 
   ConsumerFixture(String url, boolean createsTables, String config) {
-    StateSettings settings = new StateSettings(url, "shop", "", Path.of("unused"), 6, createsTables);
+    StateSettings settings =
+        new StateSettings(url, "shop", "", Path.of("unused"), 6, createsTables);
     JdbcStateStore state = new JdbcStateStore();
     state.prepare(settings);
     this.url = url;

@@ -1,25 +1,24 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.util.concurrent.TimeUnit;
-import java.nio.file.Path;
-import com.typesafe.config.ConfigFactory;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.StoreUnavailableException;
 import static io.actormesh.state.ConsumerFixture.acknowledgement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StoredEvent;
 import java.io.InputStream;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how consumers are added to existing databases, starting with those of commit 74b6f80b. */

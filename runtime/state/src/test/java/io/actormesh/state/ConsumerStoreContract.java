@@ -1,21 +1,15 @@
 package io.actormesh.state;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.state.ConsumerRegistration;
+import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
-import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.ConsumerRegistration;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
-import static io.actormesh.state.ConsumerFixture.acknowledgement;
-import static io.actormesh.state.ConsumerFixture.insert;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** The state that the contracts of {@link ConsumerStore} share. Each test has its own source. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

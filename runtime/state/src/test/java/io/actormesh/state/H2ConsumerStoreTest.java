@@ -1,10 +1,10 @@
 package io.actormesh.state;
 
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs the contracts of {@link ConsumerStore} on H2. */
 class H2ConsumerStoreTest {

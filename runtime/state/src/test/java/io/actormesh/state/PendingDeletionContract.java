@@ -1,22 +1,22 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.state.ConsumerStore;
-import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
-import org.apache.pekko.persistence.DeleteMessagesSuccess;
-import java.util.List;
-import java.time.Duration;
-import com.typesafe.config.ConfigFactory;
-import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StoredEvent;
 import static io.actormesh.state.ConsumerFixture.acknowledgement;
-import static io.actormesh.state.ConsumerFixture.insert;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.JournalProtocol.DeleteMessagesTo;
+import org.apache.pekko.persistence.Persistence;
+import org.junit.jupiter.api.Test;
 
 /** Tests the deletion of events and the erasure of keys while events are pending. */
 abstract class PendingDeletionContract extends ConsumerStoreContract {
@@ -28,8 +28,7 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
   /** Deletes events through the journal, as snapshot retention does. */
   private void deleteUpTo(String key, long number) {
     var journal =
-        Persistence.get(db.kit.system())
-            .journalFor("jdbc-journal", ConfigFactory.empty());
+        Persistence.get(db.kit.system()).journalFor("jdbc-journal", ConfigFactory.empty());
     var probe = db.kit.<Object>createTestProbe();
     var replyTo = Adapter.toClassic(probe.ref());
     journal.tell(new DeleteMessagesTo(source.persistenceId(key), number, replyTo), replyTo);

@@ -1,26 +1,27 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Instant;
-import org.junit.jupiter.api.Test;
-import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.DeliveryFailure;
-import io.actormesh.runtime.state.ConsumerBacklog;
-import io.actormesh.runtime.state.StoreUnavailableException;
 import static io.actormesh.state.ConsumerFixture.acknowledgement;
 import static io.actormesh.state.ConsumerFixture.insert;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.state.StoredEvent;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 
 /** Tests reading, acknowledging and skipping pending events. */
 abstract class PendingEventsContract extends ConsumerStoreContract {

@@ -1,14 +1,14 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.StoredEvent;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.Cart.AddItem;
 import io.actormesh.state.Cart.Contents;
 import io.actormesh.test.InstalledServers;

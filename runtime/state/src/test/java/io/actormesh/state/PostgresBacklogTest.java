@@ -1,21 +1,21 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import io.actormesh.runtime.state.ConsumerStore;
-import io.actormesh.runtime.state.EventSource;
-import io.actormesh.runtime.state.RegisteredConsumer;
-import io.actormesh.runtime.state.EventPosition;
-import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.PendingKey;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.EventPosition;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoredEvent;
+import java.sql.Connection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that a backlog is worked off in linear time under the worst conditions: PostgreSQL planned

@@ -1,17 +1,17 @@
 package io.actormesh.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.router.keyed.HeldPartitions;
 import java.sql.Connection;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import io.actormesh.router.keyed.HeldPartitions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs the contracts of {@link ConsumerStore} on PostgreSQL. */
 @Tag("extended")

@@ -1,8 +1,5 @@
 package io.actormesh.state;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletableFuture;
 import static io.actormesh.state.Stages.get;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -15,7 +12,10 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.MeshCluster;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,7 +93,8 @@ class ReleasedDataTest {
         .consume(
             EventConsumer.fromBeginning("audit", Cart.CONTRACT, Cart.Event.class),
             (event, clients) ->
-                CompletableFuture.completedFuture(consumed.add(event.key() + " " + event.sequenceNumber())))
+                CompletableFuture.completedFuture(
+                    consumed.add(event.key() + " " + event.sequenceNumber())))
         .host(Counter.CONTRACT, Placement.keyed("name").storing(Counter.Count.class), Counter::new)
         .hostWith(
             Lease.CONTRACT,

@@ -70,9 +70,10 @@ public interface ConsumerStore {
 
   /**
    * Registers a consumer if necessary, and advances an incomplete registration for up to about one
-   * second. Call this method repeatedly, with a pause, until the result is {@linkplain RegisteredConsumer#active
-   * active}, and deliver no event before that. Several nodes may register a consumer concurrently,
-   * and any of them resumes after a crash. The first call creates the tables if the settings allow.
+   * second. Call this method repeatedly, with a pause, until the result is {@linkplain
+   * RegisteredConsumer#active active}, and deliver no event before that. Several nodes may register
+   * a consumer concurrently, and any of them resumes after a crash. The first call creates the
+   * tables if the settings allow.
    *
    * <p>New events are captured as soon as this method has returned once. If the partition count
    * differs from the registered one, the pending events are assigned to the new partitions.
