@@ -702,6 +702,7 @@
                 <include>io/actormesh/runtime/node/*.java</include>
                 <include>io/actormesh/runtime/policy/*.java</include>
                 <include>io/actormesh/runtime/reminder/*.java</include>
+                <include>io/actormesh/runtime/view/*.java</include>
                 <include>io/actormesh/testkit/*.java</include>
                 <include>io/actormesh/testkit/jvm/*.java</include>
                 <include>io/actormesh/throttle/*.java</include>

@@ -7,6 +7,7 @@ import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,11 @@ final class ViewRegistry {
     if (find(connection, table).isPresent()) {
       if (!Tables.exists(connection, table.name())) {
         throw new IllegalArgumentException(
-            "The table %s of %s has been dropped. Increase the version to build the view again"
-                .formatted(table.name(), table));
+            String.format(
+                Locale.ROOT,
+                "The table %s of %s has been dropped. Increase the version to build the view again",
+                table.name(),
+                table));
       }
       return;
     }
@@ -45,9 +49,12 @@ final class ViewRegistry {
     // Another node may have created the entry and written the first rows in the meantime.
     if (hasRows(connection, table) && find(connection, table).isEmpty()) {
       throw new IllegalArgumentException(
-          ("The table %s contains rows from an earlier build of %s. Drop the table, or increase the"
-                  + " version of the view")
-              .formatted(table.name(), table));
+          String.format(
+              Locale.ROOT,
+              "The table %s contains rows from an earlier build of %s. Drop the table, or increase"
+                  + " the version of the view",
+              table.name(),
+              table));
     }
     try {
       Jdbc.update(
@@ -69,9 +76,16 @@ final class ViewRegistry {
       throws SQLException {
     if (!settings.createsTables() && !Tables.exists(connection, name)) {
       throw new IllegalArgumentException(
-          ("The database %s has no table %s, which %s requires. Set actormesh.state.create-tables ="
-                  + " on, or run this script:\n%s%s")
-              .formatted(settings, name, view, schema.registry(), schema.table(view)));
+          String.format(
+              Locale.ROOT,
+              "The database %s has no table %s, which %s requires. Set"
+                  + " actormesh.state.create-tables = on, or run this script:\n"
+                  + "%s%s",
+              settings,
+              name,
+              view,
+              schema.registry(),
+              schema.table(view)));
     }
     try {
       tables.create(connection, name, script);
@@ -83,10 +97,11 @@ final class ViewRegistry {
   /** Returns whether the table has rows, and verifies that it has all columns. */
   private boolean hasRows(Connection connection, ViewTable table) throws SQLException {
     String sql =
-        "SELECT %s FROM %s LIMIT 1"
-            .formatted(
-                String.join(", ", ViewSchema.writtenColumns(table)),
-                ViewSchema.quote(table.name()));
+        String.format(
+            Locale.ROOT,
+            "SELECT %s FROM %s LIMIT 1",
+            String.join(", ", ViewSchema.writtenColumns(table)),
+            ViewSchema.quote(table.name()));
     try {
       return !Jdbc.query(connection, sql, row -> true).isEmpty();
     } catch (SQLException e) {
@@ -94,8 +109,13 @@ final class ViewRegistry {
         throw e;
       }
       throw new IllegalArgumentException(
-          "The table %s does not match %s: %s. Drop it, and run this script:\n%s"
-              .formatted(table.name(), table, SqlErrors.describe(e), schema.table(table)),
+          String.format(
+              Locale.ROOT,
+              "The table %s does not match %s: %s. Drop it, and run this script:\n%s",
+              table.name(),
+              table,
+              SqlErrors.describe(e),
+              schema.table(table)),
           e);
     }
   }
@@ -121,17 +141,25 @@ final class ViewRegistry {
   private static Entry verify(ViewTable table, StoredEntry entry) {
     if (entry.format() != ViewSchema.FORMAT) {
       throw new IllegalArgumentException(
-          ("The table %s has format %s (expected: %s). Use the release of Actormesh that created"
-                  + " it, or increase the version of the view")
-              .formatted(table.name(), entry.format(), ViewSchema.FORMAT));
+          String.format(
+              Locale.ROOT,
+              "The table %s has format %s (expected: %s). Use the release of Actormesh that created"
+                  + " it, or increase the version of the view",
+              table.name(),
+              entry.format(),
+              ViewSchema.FORMAT));
     }
     if (!entry.definition().equals(table.definition())) {
       throw new IllegalArgumentException(
-          ("The row type, the indexes or the source of %s have changed. Increase the version of the"
-               + " view, or restore its definition.\n"
-               + "  In the database: %s\n"
-               + "  Declared:        %s")
-              .formatted(table, entry.definition(), table.definition()));
+          String.format(
+              Locale.ROOT,
+              "The row type, the indexes or the source of %s have changed. Increase the version of"
+                  + " the view, or restore its definition.\n"
+                  + "  In the database: %s\n"
+                  + "  Declared:        %s",
+              table,
+              entry.definition(),
+              table.definition()));
     }
     return new Entry(entry.built());
   }

@@ -5,6 +5,7 @@ import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The SQL that creates and writes the tables of views, on PostgreSQL and H2.
@@ -61,8 +62,11 @@ final class ViewSchema {
         .filter(this::hasSortColumn)
         .map(
             column ->
-                "%s VARBINARY INVISIBLE GENERATED ALWAYS AS (STRINGTOUTF8(%s))"
-                    .formatted(sortName(column), name(column)))
+                String.format(
+                    Locale.ROOT,
+                    "%s VARBINARY INVISIBLE GENERATED ALWAYS AS (STRINGTOUTF8(%s))",
+                    sortName(column),
+                    name(column)))
         .distinct()
         .forEach(columns::add);
     StringBuilder script = new StringBuilder("CREATE TABLE IF NOT EXISTS ");
@@ -70,12 +74,13 @@ final class ViewSchema {
     script.append("\n);\n");
     for (int i = 0; i < indexes.size(); i++) {
       script.append(
-          "CREATE INDEX IF NOT EXISTS %s ON %s (%s)%s;\n"
-              .formatted(
-                  quote(table.name() + "_i" + i),
-                  quote(table.name()),
-                  order(indexes.get(i), false),
-                  postgres ? " WHERE NOT mesh_deleted" : ""));
+          String.format(
+              Locale.ROOT,
+              "CREATE INDEX IF NOT EXISTS %s ON %s (%s)%s;\n",
+              quote(table.name() + "_i" + i),
+              quote(table.name()),
+              order(indexes.get(i), false),
+              postgres ? " WHERE NOT mesh_deleted" : ""));
     }
     return script.toString();
   }
@@ -105,20 +110,22 @@ final class ViewSchema {
 
   /** Returns the statement whose parameters are the {@link #writtenColumns} and the key. */
   String insert(ViewTable table) {
-    return "INSERT INTO %s (%s, mesh_key) VALUES (%s, ?)"
-        .formatted(
-            quote(table.name()),
-            String.join(", ", writtenColumns(table)),
-            String.join(", ", placeholders(table)));
+    return String.format(
+        Locale.ROOT,
+        "INSERT INTO %s (%s, mesh_key) VALUES (%s, ?)",
+        quote(table.name()),
+        String.join(", ", writtenColumns(table)),
+        String.join(", ", placeholders(table)));
   }
 
   /** Returns the statement with the parameters of {@link #insert} and the old sequence number. */
   String update(ViewTable table) {
-    return "UPDATE %s SET (%s) = (%s) WHERE mesh_key = ? AND mesh_sequence_number = ?"
-        .formatted(
-            quote(table.name()),
-            String.join(", ", writtenColumns(table)),
-            String.join(", ", placeholders(table)));
+    return String.format(
+        Locale.ROOT,
+        "UPDATE %s SET (%s) = (%s) WHERE mesh_key = ? AND mesh_sequence_number = ?",
+        quote(table.name()),
+        String.join(", ", writtenColumns(table)),
+        String.join(", ", placeholders(table)));
   }
 
   /** Returns the columns that a write sets, except for the key. */

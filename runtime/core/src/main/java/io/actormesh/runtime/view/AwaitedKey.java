@@ -4,6 +4,7 @@ import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
 /** The wait of one read for the events of one key. Only one thread uses it at a time. */
 final class AwaitedKey {
@@ -57,13 +58,14 @@ final class AwaitedKey {
       return false;
     }
     throw ViewFailures.behind(
-        "The %s has not applied the events %s to %s of the key '%s' within %s ms%s"
-            .formatted(
-                state.table(),
-                pending.first(),
-                target,
-                key,
-                request.timeout().toMillis(),
-                pending.failure().isPresent() ? ", because the first of them fails" : ""));
+        String.format(
+            Locale.ROOT,
+            "The %s has not applied the events %s to %s of the key '%s' within %s ms%s",
+            state.table(),
+            pending.first(),
+            target,
+            key,
+            request.timeout().toMillis(),
+            pending.failure().isPresent() ? ", because the first of them fails" : ""));
   }
 }

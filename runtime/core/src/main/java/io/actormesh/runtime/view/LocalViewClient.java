@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,8 +79,11 @@ record LocalViewClient<R>(
       return QueryPlan.of(previous.mapping(), selection);
     } catch (IllegalArgumentException e) {
       throw ViewFailures.unavailable(
-          "%s. Version %s lacks a field or an index that this query requires"
-              .formatted(newest().state().explain(), previous.state().table().version()));
+          String.format(
+              Locale.ROOT,
+              "%s. Version %s lacks a field or an index that this query requires",
+              newest().state().explain(),
+              previous.state().table().version()));
     }
   }
 

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -155,8 +156,12 @@ public final class LocalViews {
     if (!version.view().equals(view)
         && !version.view().table().definition().equals(view.table().definition())) {
       throw new IllegalArgumentException(
-          "This node declares the %s with another definition: %s (expected: %s)"
-              .formatted(view, version.view().table().definition(), view.table().definition()));
+          String.format(
+              Locale.ROOT,
+              "This node declares the %s with another definition: %s (expected: %s)",
+              view,
+              version.view().table().definition(),
+              view.table().definition()));
     }
     return version.state();
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,8 +37,11 @@ record QueryPlan(
       RowField field = mapping.indexableField(filter.field());
       if (values.containsKey(field.column())) {
         throw new IllegalArgumentException(
-            "The query of %s has two filters on %s (expected: at most one for each field)"
-                .formatted(table, filter.field()));
+            String.format(
+                Locale.ROOT,
+                "The query of %s has two filters on %s (expected: at most one for each field)",
+                table,
+                filter.field()));
       }
       Object value = checkType(table, field, filter.value());
       try {
@@ -49,9 +53,12 @@ record QueryPlan(
     }
     if (selection.orders().size() > 1) {
       throw new IllegalArgumentException(
-          ("The query of %s has %s sort fields (expected: at most one). Ties are sorted by the"
-                  + " remaining fields of the index")
-              .formatted(table, selection.orders().size()));
+          String.format(
+              Locale.ROOT,
+              "The query of %s has %s sort fields (expected: at most one). Ties are sorted by the"
+                  + " remaining fields of the index",
+              table,
+              selection.orders().size()));
     }
     List<Column> required = new ArrayList<>(values.keySet());
     selection.orders().stream()
@@ -74,12 +81,13 @@ record QueryPlan(
       return number.longValue();
     }
     throw new IllegalArgumentException(
-        "The filter on %s of %s has a value of type %s (expected: %s)"
-            .formatted(
-                field.column().field(),
-                table,
-                value.getClass().getName(),
-                field.valueClass().getName()));
+        String.format(
+            Locale.ROOT,
+            "The filter on %s of %s has a value of type %s (expected: %s)",
+            field.column().field(),
+            table,
+            value.getClass().getName(),
+            field.valueClass().getName()));
   }
 
   /**
@@ -98,12 +106,14 @@ record QueryPlan(
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "No index of %s serves this query. Add .index(%s) to the view, and increase its version"
-                        .formatted(
-                            table,
-                            required.stream()
-                                .map(column -> '"' + column.field() + '"')
-                                .collect(Collectors.joining(", ")))));
+                    String.format(
+                        Locale.ROOT,
+                        "No index of %s serves this query. Add .index(%s) to the view, and increase"
+                            + " its version",
+                        table,
+                        required.stream()
+                            .map(column -> '"' + column.field() + '"')
+                            .collect(Collectors.joining(", ")))));
   }
 
   List<Column> sortColumns() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +51,13 @@ record RowMapping<R>(
       String other = fieldsByColumn.put(column.name(), column.field());
       if (other != null) {
         throw new IllegalArgumentException(
-            "The fields %s and %s of %s would both become the column %s. Rename one of them"
-                .formatted(other, column.field(), type.getSimpleName(), column.name()));
+            String.format(
+                Locale.ROOT,
+                "The fields %s and %s of %s would both become the column %s. Rename one of them",
+                other,
+                column.field(),
+                type.getSimpleName(),
+                column.name()));
       }
     }
     ViewTable table =
@@ -64,8 +70,12 @@ record RowMapping<R>(
         || names.size() > MAX_INDEX_FIELDS
         || new HashSet<>(names).size() < names.size()) {
       throw new IllegalArgumentException(
-          "index of %s: %s (expected: 1 to %s different fields)"
-              .formatted(table, names, MAX_INDEX_FIELDS));
+          String.format(
+              Locale.ROOT,
+              "index of %s: %s (expected: 1 to %s different fields)",
+              table,
+              names,
+              MAX_INDEX_FIELDS));
     }
     List<Column> index = names.stream().map(name -> indexableField(name).column()).toList();
     List<List<Column>> indexes = new ArrayList<>(table.indexes());
@@ -93,16 +103,24 @@ record RowMapping<R>(
       if (field.column().field().equals(name)) {
         if (!field.column().type().indexable()) {
           throw new IllegalArgumentException(
-              ("The field %s of %s is a nested value or a byte array, which cannot be indexed,"
-                      + " filtered or sorted. Add a scalar field to %s")
-                  .formatted(name, table, type.getSimpleName()));
+              String.format(
+                  Locale.ROOT,
+                  "The field %s of %s is a nested value or a byte array, which cannot be indexed,"
+                      + " filtered or sorted. Add a scalar field to %s",
+                  name,
+                  table,
+                  type.getSimpleName()));
         }
         return field;
       }
     }
     throw new IllegalArgumentException(
-        "The %s has no field '%s' (expected: one of %s)"
-            .formatted(table, name, table.columns().stream().map(Column::field).toList()));
+        String.format(
+            Locale.ROOT,
+            "The %s has no field '%s' (expected: one of %s)",
+            table,
+            name,
+            table.columns().stream().map(Column::field).toList()));
   }
 
   /**
@@ -117,8 +135,11 @@ record RowMapping<R>(
     byte[] bytes = codec.encode(row);
     if (bytes.length > MAX_ROW_BYTES) {
       throw new IllegalArgumentException(
-          "The row has %s bytes (expected: at most %s). Change the fold to keep less data"
-              .formatted(bytes.length, MAX_ROW_BYTES));
+          String.format(
+              Locale.ROOT,
+              "The row has %s bytes (expected: at most %s). Change the fold to keep less data",
+              bytes.length,
+              MAX_ROW_BYTES));
     }
     // A row that cannot be decoded would fail every query that selects it.
     var unused = codec.decode(bytes);
@@ -154,13 +175,14 @@ record RowMapping<R>(
     }
     if (total > MAX_INDEXED_BYTES) {
       throw new IllegalArgumentException(
-          ("The field %s has %s bytes, which is too long for the index %s (expected: at most %s"
-                  + " bytes for all fields of an index). Change the fold to shorten the value")
-              .formatted(
-                  largestField,
-                  largest,
-                  index.stream().map(Column::field).toList(),
-                  MAX_INDEXED_BYTES));
+          String.format(
+              Locale.ROOT,
+              "The field %s has %s bytes, which is too long for the index %s (expected: at most %s"
+                  + " bytes for all fields of an index). Change the fold to shorten the value",
+              largestField,
+              largest,
+              index.stream().map(Column::field).toList(),
+              MAX_INDEXED_BYTES));
     }
   }
 }

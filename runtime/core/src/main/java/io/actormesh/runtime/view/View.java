@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.state.view.ViewTable;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -76,9 +77,13 @@ public final class View<R> {
     for (Fold<R, ?> earlier : folds) {
       if (earlier.type().isAssignableFrom(type)) {
         throw new IllegalArgumentException(
-            ("The fold for %s in %s would never run, because the earlier fold for %s matches the"
-                    + " same events. Remove one of them, or declare the subtype first")
-                .formatted(type.getSimpleName(), this, earlier.type().getSimpleName()));
+            String.format(
+                Locale.ROOT,
+                "The fold for %s in %s would never run, because the earlier fold for %s matches the"
+                    + " same events. Remove one of them, or declare the subtype first",
+                type.getSimpleName(),
+                this,
+                earlier.type().getSimpleName()));
       }
     }
     Fold<R, ?> added = new Fold<>(type, requireNonNull(fold, "fold"));
@@ -112,14 +117,22 @@ public final class View<R> {
         || !previous.table().service().equals(table().service())
         || previous.version() >= version()) {
       throw new IllegalArgumentException(
-          "previous: %s of %s (expected: view %s of %s with a version below %s)"
-              .formatted(
-                  previous, previous.table().service(), name(), table().service(), version()));
+          String.format(
+              Locale.ROOT,
+              "previous: %s of %s (expected: view %s of %s with a version below %s)",
+              previous,
+              previous.table().service(),
+              name(),
+              table().service(),
+              version()));
     }
     if (predecessor != null) {
       throw new IllegalArgumentException(
-          "The %s already replaces version %s. Call replacing only once for each version"
-              .formatted(this, predecessor.view().version()));
+          String.format(
+              Locale.ROOT,
+              "The %s already replaces version %s. Call replacing only once for each version",
+              this,
+              predecessor.view().version()));
     }
     return new View<>(
         mapping, folds, new Predecessor<>(previous, requireNonNull(convert, "convert")));

@@ -3,6 +3,7 @@ package io.actormesh.runtime.view;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.ViewTable;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,9 +58,12 @@ final class ViewReads {
     if (!permits.tryAcquire()) {
       return CompletableFuture.failedFuture(
           ViewFailures.unavailable(
-              ("The query of %s was rejected, because %s queries are in flight on this node. Reduce"
-                      + " the query rate, or raise actormesh.state.connections")
-                  .formatted(table, MAX_IN_FLIGHT)));
+              String.format(
+                  Locale.ROOT,
+                  "The query of %s was rejected, because %s queries are in flight on this node."
+                      + " Reduce the query rate, or raise actormesh.state.connections",
+                  table,
+                  MAX_IN_FLIGHT)));
     }
     CompletableFuture<T> outcome = new CompletableFuture<>();
     CompletableFuture<T> result = new CompletableFuture<>();
@@ -120,8 +124,11 @@ final class ViewReads {
   private Throwable translate(ViewTable table, Throwable failure) {
     if (failure instanceof TimeoutException) {
       return ViewFailures.unavailable(
-          "The database did not answer a query of %s within %s s"
-              .formatted(table, TIMEOUT.toSeconds()));
+          String.format(
+              Locale.ROOT,
+              "The database did not answer a query of %s within %s s",
+              table,
+              TIMEOUT.toSeconds()));
     }
     if (!(failure instanceof StoreUnavailableException)) {
       return failure;

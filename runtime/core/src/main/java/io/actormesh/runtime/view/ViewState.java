@@ -5,6 +5,7 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -95,18 +96,29 @@ final class ViewState {
     RegisteredConsumer consumer = current.consumer();
     return switch (current.status()) {
       case ABSENT ->
-          "The %s does not exist in the database. Declare it on the nodes that host %s"
-              .formatted(table, table.service());
+          String.format(
+              Locale.ROOT,
+              "The %s does not exist in the database. Declare it on the nodes that host %s",
+              table,
+              table.service());
       case BUILDING ->
-          ("The %s is being built. It is ready when every host of %s declares it and the earlier"
-                  + " events of the consumer %s have been applied")
-              .formatted(table, table.service(), table.consumer());
+          String.format(
+              Locale.ROOT,
+              "The %s is being built. It is ready when every host of %s declares it and the earlier"
+                  + " events of the consumer %s have been applied",
+              table,
+              table.service(),
+              table.consumer());
       case READY -> "The " + table + " is ready";
       case REFUSED ->
-          ("The %s cannot be built, because entities of %s have deleted their first events (number"
-               + " of keys: %s). Keep using the previous version, or erase these keys and increase"
-               + " the version")
-              .formatted(table, table.service(), consumer == null ? 0 : consumer.incompleteKeys());
+          String.format(
+              Locale.ROOT,
+              "The %s cannot be built, because entities of %s have deleted their first events"
+                  + " (number of keys: %s). Keep using the previous version, or erase these keys"
+                  + " and increase the version",
+              table,
+              table.service(),
+              consumer == null ? 0 : consumer.incompleteKeys());
     };
   }
 }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state.view;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -40,10 +41,13 @@ public record ViewTable(
     public Column {
       if (!NAME.matcher(name).matches()) {
         throw new IllegalArgumentException(
-            ("The field '%s' would become the column '%s' (expected: an ASCII letter followed by"
+            String.format(
+                Locale.ROOT,
+                "The field '%s' would become the column '%s' (expected: an ASCII letter followed by"
                     + " at most 49 ASCII letters, digits and underscores, without the prefix"
-                    + " mesh_). Rename the field")
-                .formatted(field, name));
+                    + " mesh_). Rename the field",
+                field,
+                name));
       }
     }
   }
