@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host.dedup;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.host.instance.ReplyGuard;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -157,7 +159,7 @@ final class FirstCall implements ReplyGuard {
   public boolean onFailure(Refusal refusal) {
     synchronized (this) {
       if (storing) {
-        return !forgotten;
+        return !requireNonNull(reply).isSuperseded();
       }
       failed = true;
       reply = null;

@@ -24,6 +24,7 @@ final class HeldReply {
 
   private @Nullable Object duplicate;
   private boolean sent;
+  private volatile boolean superseded;
 
   HeldReply(Deduplication service, KeyedRequest request, Object message) {
     this.service = service;
@@ -53,6 +54,11 @@ final class HeldReply {
     return !sent;
   }
 
+  /** Returns whether the call gets the outcome of another execution instead of this reply. */
+  boolean isSuperseded() {
+    return superseded;
+  }
+
   /**
    * Stores the reply and completes the call. The caller gets the reply even if it cannot be stored.
    *
@@ -69,6 +75,7 @@ final class HeldReply {
                     request.operation().counters().recordUnstoredReply();
                     service.warn("store a reply to a deduplicated call", failure);
                   } else if (other.isPresent()) {
+                    superseded = true;
                     onStored.accept(other.get());
                     request.answerFrom(other.get());
                     return;
