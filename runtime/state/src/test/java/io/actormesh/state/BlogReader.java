@@ -46,6 +46,8 @@ final class BlogReader implements EventHandler<Blog.Posted> {
         ? null
         : result.thenRun(
             () ->
-                handled.computeIfAbsent(event.key(), key -> new CopyOnWriteArrayList<>()).add(event));
+                handled
+                    .computeIfAbsent(event.key(), key -> new CopyOnWriteArrayList<>())
+                    .add(event));
   }
 }

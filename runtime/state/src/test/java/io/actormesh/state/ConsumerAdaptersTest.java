@@ -41,7 +41,8 @@ class ConsumerAdaptersTest {
   /** An adapter of the journal, which runs before that of the behavior. */
   public static final class UpperCase implements ReadEventAdapter {
     @Override
-    public org.apache.pekko.persistence.journal.EventSeq fromJournal(Object event, String manifest) {
+    public org.apache.pekko.persistence.journal.EventSeq fromJournal(
+        Object event, String manifest) {
       return org.apache.pekko.persistence.journal.EventSeq.single(
           new Words(((Words) event).text().toUpperCase(Locale.ROOT)));
     }

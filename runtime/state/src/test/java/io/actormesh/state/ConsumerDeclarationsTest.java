@@ -1,6 +1,5 @@
 package io.actormesh.state;
 
-import org.junit.jupiter.api.Tag;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that invalid consumers prevent the start of a node. */
@@ -86,8 +86,8 @@ class ConsumerDeclarationsTest {
               })
           .hasMessageContaining("require PostgreSQL or H2");
     } finally {
- database.stop();
-}
+      database.stop();
+    }
   }
 
   @Test
@@ -96,7 +96,9 @@ class ConsumerDeclarationsTest {
             "",
             node -> {
               node.host(
-                  Counter.CONTRACT, Placement.keyed("name").storing(Counter.Count.class), Counter::new);
+                  Counter.CONTRACT,
+                  Placement.keyed("name").storing(Counter.Count.class),
+                  Counter::new);
               consume(node, "counts", Counter.CONTRACT, Counter.Count.class);
             })
         .hasMessageContainingAll("'counts'", "DurableStateBehavior");

@@ -1,7 +1,5 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.failure.MeshFailure;
-import java.io.IOException;
 import static io.actormesh.state.Stages.cause;
 import static io.actormesh.state.Stages.get;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -18,9 +16,11 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.testkit.MeshCluster;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,8 +174,16 @@ abstract class ConsumerDeliveryContract {
   @Test
   @SuppressWarnings("NullAway")
   void everyKindOfHandlerFailureParksTheKeyUntilItIsSkipped() {
-    reader.on("checked", (event, clients) -> { throw new IOException("no\0disk"); });
-    reader.on("error", (event, clients) -> { throw new NoClassDefFoundError("Gone"); });
+    reader.on(
+        "checked",
+        (event, clients) -> {
+          throw new IOException("no\0disk");
+        });
+    reader.on(
+        "error",
+        (event, clients) -> {
+          throw new NoClassDefFoundError("Gone");
+        });
     reader.on("null", (event, clients) -> null);
     reader.on("hang", (event, clients) -> new CompletableFuture<>());
     List<String> kinds = List.of("checked", "error", "null", "hang");
@@ -221,7 +229,8 @@ abstract class ConsumerDeliveryContract {
     get(Blog.write(mesh, "unreadable", "corrupt", "next"));
     mesh.awaitConsumers("all");
     awaitParked("unreadable");
-    String update = "update event_journal set event_ser_manifest = %s where persistence_id = 'blog|unreadable'";
+    String update =
+        "update event_journal set event_ser_manifest = %s where persistence_id = 'blog|unreadable'";
     Sql.execute(url, update.formatted("concat(event_ser_manifest, '!')"));
     await()
         .atMost(30, SECONDS)
@@ -247,7 +256,10 @@ abstract class ConsumerDeliveryContract {
     assertThat(threads).singleElement().asString().startsWith("actormesh-consumer-reader-");
     assertThat(audited).hasSize(2).allMatch(call -> call.caller().equals("blog"));
     assertThat(audited).allMatch(call -> call.priority() == Priority.SHEDDABLE);
-    assertThat(audited.stream().map(call -> Optional.ofNullable(call.trace()).orElseThrow().traceId()).distinct())
+    assertThat(
+            audited.stream()
+                .map(call -> Optional.ofNullable(call.trace()).orElseThrow().traceId())
+                .distinct())
         .hasSize(1);
     assertThat(cause(note(mesh))).isInstanceOf(MeshFailure.class);
   }

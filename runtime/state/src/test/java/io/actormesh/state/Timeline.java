@@ -45,7 +45,9 @@ final class Timeline extends EventSourcedBehavior<Timeline.Command, Timeline.Add
         .onCommand(
             Add.class,
             add ->
-                Effect().persist(new Added(add.text())).thenReply(add.replyTo(), all -> Done.done()))
+                Effect()
+                    .persist(new Added(add.text()))
+                    .thenReply(add.replyTo(), all -> Done.done()))
         .onCommand(Get.class, (all, get) -> Effect().reply(get.replyTo(), new Texts(all)))
         .build();
   }

@@ -73,7 +73,12 @@ record ConsumerProgress(Supplier<List<MeshNode>> nodes, List<String> names) {
   }
 
   private static String describe(ParkedKey parked) {
-    return "; event " + parked.sequenceNumber() + " of key " + parked.key() + " failed with " + parked.error();
+    return "; event "
+        + parked.sequenceNumber()
+        + " of key "
+        + parked.key()
+        + " failed with "
+        + parked.error();
   }
 
   private static List<ConsumerStatus> status(MeshNode node) {

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.RetryBudget;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.FailedCall;

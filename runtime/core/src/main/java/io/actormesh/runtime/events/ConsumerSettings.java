@@ -1,8 +1,8 @@
 package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -62,18 +62,22 @@ public record ConsumerSettings(
   }
 
   public ConsumerSettings withConcurrency(int keys) {
-    return new ConsumerSettings(name, service, fromBeginning, keys, timeout, maxBatch, derivedTable);
+    return new ConsumerSettings(
+        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable);
   }
 
   public ConsumerSettings withTimeout(Duration limit) {
-    return new ConsumerSettings(name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable);
+    return new ConsumerSettings(
+        name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable);
   }
 
   public ConsumerSettings withMaxBatch(int events) {
-    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, events, derivedTable);
+    return new ConsumerSettings(
+        name, service, fromBeginning, concurrency, timeout, events, derivedTable);
   }
 
   public ConsumerSettings withDerivedTable(DerivedTable table) {
-    return new ConsumerSettings(name, service, fromBeginning, concurrency, timeout, maxBatch, Optional.of(table));
+    return new ConsumerSettings(
+        name, service, fromBeginning, concurrency, timeout, maxBatch, Optional.of(table));
   }
 }

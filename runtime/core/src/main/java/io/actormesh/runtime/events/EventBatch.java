@@ -1,10 +1,10 @@
 package io.actormesh.runtime.events;
 
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.RegisteredConsumer;
-import java.util.concurrent.Executor;
-import io.actormesh.runtime.call.CallContext;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -16,7 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  *     none, from a stored event
  * @param context the parent context for calls that the processor makes. It has the source service
  *     as the caller, low priority, the delivery's trace, and the timeout as its deadline
- * @param executor runs a continuation on the consumer's own pool, with the context as the current one
+ * @param executor runs a continuation on the consumer's own pool, with the context as the current
+ *     one
  * @param acknowledgement the acknowledgement of these events, for a processor that stores it in its
  *     own transaction through {@code ConsumerStore}
  * @hidden
@@ -36,8 +37,9 @@ public record EventBatch(
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,
-   * from which the idempotency keys of calls are derived. It is the same for every redelivery on any
-   * node. It contains the timestamp, because the sequence numbers of an erased key start at 1 again.
+   * from which the idempotency keys of calls are derived. It is the same for every redelivery on
+   * any node. It contains the timestamp, because the sequence numbers of an erased key start at 1
+   * again.
    */
   public String deliveryId(int index) {
     Event<Object> event = events.get(index);

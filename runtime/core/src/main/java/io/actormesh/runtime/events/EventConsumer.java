@@ -41,8 +41,8 @@ public final class EventConsumer<E> {
   }
 
   /**
-   * Returns a consumer of all events that the journal contains at its first registration, and of all
-   * later events.
+   * Returns a consumer of all events that the journal contains at its first registration, and of
+   * all later events.
    *
    * @throws IllegalArgumentException if the name is invalid
    */

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.ExternalRequest;

@@ -1,16 +1,15 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.view.View;
-import io.actormesh.runtime.view.ViewClient;
-import org.jetbrains.annotations.ApiStatus;
-import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A node of the mesh. A node hosts services, calls services on other nodes, and serves HTTP

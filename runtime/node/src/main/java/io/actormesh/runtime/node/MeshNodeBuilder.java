@@ -1,20 +1,20 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.events.MessageHandler;
-import io.actormesh.runtime.events.Subscription;
-import io.actormesh.runtime.events.Topic;
-import io.actormesh.runtime.node.events.HandlerProcessor;
-import io.actormesh.runtime.node.events.DeclaredConsumer;
-import io.actormesh.runtime.events.EventConsumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.MessageHandler;
+import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
+import io.actormesh.runtime.node.events.DeclaredConsumer;
+import io.actormesh.runtime.node.events.HandlerProcessor;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
 import io.opentelemetry.api.OpenTelemetry;
@@ -132,8 +132,8 @@ public final class MeshNodeBuilder {
 
   /**
    * Declares a view, which {@link ServiceClients#view} can then query. Every node that hosts the
-   * view's source must declare it, because each node applies the events of its own keys. A node that
-   * does not host the source only queries the view, and must use the same database.
+   * view's source must declare it, because each node applies the events of its own keys. A node
+   * that does not host the source only queries the view, and must use the same database.
    */
   @CanIgnoreReturnValue
   public MeshNodeBuilder view(View<?> view) {
@@ -144,7 +144,8 @@ public final class MeshNodeBuilder {
   /**
    * Adds a consumer of the events of a keyed, event-sourced service that this builder hosts. The
    * handler runs on the node that holds the event's key, so declare the consumer on every node that
-   * hosts the service. If {@code MESH_SERVICES} excludes the service, it also excludes the consumer.
+   * hosts the service. If {@code MESH_SERVICES} excludes the service, it also excludes the
+   * consumer.
    *
    * <pre>{@code
    * .consume(
@@ -160,9 +161,9 @@ public final class MeshNodeBuilder {
   }
 
   /**
-   * Hosts a topic on this node, unless {@code MESH_SERVICES} excludes its name. The topic's messages
-   * are stored in the database that is configured under {@code actormesh.state}, which all its hosts
-   * must share. Publishers and subscribers need neither this method nor a database.
+   * Hosts a topic on this node, unless {@code MESH_SERVICES} excludes its name. The topic's
+   * messages are stored in the database that is configured under {@code actormesh.state}, which all
+   * its hosts must share. Publishers and subscribers need neither this method nor a database.
    */
   @CanIgnoreReturnValue
   public MeshNodeBuilder host(Topic<?> topic) {

@@ -1,13 +1,8 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.view.LocalViews;
-import io.actormesh.runtime.view.View;
-import io.actormesh.runtime.view.ViewClient;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -15,10 +10,15 @@ import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.node.keyed.NodeReminders;
 import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.runtime.view.LocalViews;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients that are available to the services hosted on a node.
@@ -53,15 +53,17 @@ public record NodeClients(
   private record Delivery(CallContext parent, IdempotencyScope scope) {}
 
   private record ServiceScopedClients(
-      NodeClients node, String service, ConcurrentMap<ServiceContract<?>, ServiceClient<?>> cache, @Nullable Delivery delivery)
+      NodeClients node,
+      String service,
+      ConcurrentMap<ServiceContract<?>, ServiceClient<?>> cache,
+      @Nullable Delivery delivery)
       implements ServiceClients {
 
     @Override
     // The cast is safe because each client is cached under the contract that it was created for.
     @SuppressWarnings("unchecked")
     public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-      return (ServiceClient<C>)
-          cache.computeIfAbsent(contract, ignored -> newClient(contract));
+      return (ServiceClient<C>) cache.computeIfAbsent(contract, ignored -> newClient(contract));
     }
 
     private <C> ServiceClient<C> newClient(ServiceContract<C> contract) {
@@ -76,10 +78,10 @@ public record NodeClients(
       return delivery == null ? client : client.withParent(delivery.parent());
     }
 
-  @Override
-  public <R> ViewClient<R> view(View<R> view) {
-    return node.views().get().client(view);
-  }
+    @Override
+    public <R> ViewClient<R> view(View<R> view) {
+      return node.views().get().client(view);
+    }
 
     @Override
     public Entities entities(String name) {

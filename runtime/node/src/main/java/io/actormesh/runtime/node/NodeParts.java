@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.cluster.ClusterTls;
@@ -20,6 +19,7 @@ import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.NettyLinkTransport;
+import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.node.keyed.KeyedServices;
 import io.actormesh.runtime.node.keyed.StateHealth;
 import io.actormesh.runtime.tap.CallTap;

@@ -1,11 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.node.events.TopicEnvironment;
-import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
-import io.actormesh.runtime.node.events.NodeConsumers;
-import io.actormesh.runtime.node.events.NodeViews;
-import io.actormesh.runtime.view.LocalViews;
-import java.time.Duration;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -24,6 +18,7 @@ import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.node.events.ConsumerReporting;
 import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.node.events.NodeViews;
+import io.actormesh.runtime.node.events.TopicEnvironment;
 import io.actormesh.runtime.node.keyed.KeyedServices;
 import io.actormesh.runtime.node.keyed.NodeDeduplication;
 import io.actormesh.runtime.node.keyed.NodePersistence;

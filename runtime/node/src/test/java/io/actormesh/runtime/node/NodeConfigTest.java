@@ -22,7 +22,15 @@ class NodeConfigTest {
     application.add(ConfigFactory.parseString(settings));
     NodePlan plan =
         NodePlan.of(
-            application, Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(), Map.of(), null);
+            application,
+            Map.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            null);
     return new NodeConfig(plan).system().getBoolean(FLIGHT_RECORDER);
   }
 }

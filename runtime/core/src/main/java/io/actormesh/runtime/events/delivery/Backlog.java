@@ -37,9 +37,9 @@ final class Backlog {
   }
 
   /**
-   * Returns the next page to scan, or null. While retries succeed, a scan waits for them, so that one
-   * pass recovers all keys after an outage. While they fail, it continues and evicts parked keys, so
-   * that it still finds the healthy ones.
+   * Returns the next page to scan, or null. While retries succeed, a scan waits for them, so that
+   * one pass recovers all keys after an outage. While they fail, it continues and evicts parked
+   * keys, so that it still finds the healthy ones.
    */
   Task.@Nullable Scan nextScan(long now) {
     boolean awaitsRetries = now < recoveringUntil && !retries.hasRoomFor(limits.scanPage());

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The deliveries and reads in flight, which it starts up to their limits. Times are in milliseconds.
- * Not thread-safe.
+ * The deliveries and reads in flight, which it starts up to their limits. Times are in
+ * milliseconds. Not thread-safe.
  */
 final class Deliveries {
   private static final int MIN_PAGE = 16;
@@ -32,7 +32,8 @@ final class Deliveries {
   private long delivered;
   private long failures;
 
-  Deliveries(ConsumerSettings settings, DeliveryLimits limits, KeyTable keys, RetryBackoff backoff) {
+  Deliveries(
+      ConsumerSettings settings, DeliveryLimits limits, KeyTable keys, RetryBackoff backoff) {
     this.settings = settings;
     this.keys = keys;
     this.backoff = backoff;

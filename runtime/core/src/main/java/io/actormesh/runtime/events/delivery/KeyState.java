@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a key that is in memory. A key stays in memory until its acknowledgement or
- * failure is stored, so that no query can report an event that was already handled. Not thread-safe.
+ * failure is stored, so that no query can report an event that was already handled. Not
+ * thread-safe.
  */
 final class KeyState {
 

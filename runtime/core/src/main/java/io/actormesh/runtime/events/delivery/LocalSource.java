@@ -15,6 +15,4 @@ import java.util.function.Supplier;
  * @param decoder deserializes a stored event and applies the event adapters
  */
 public record LocalSource(
-    Supplier<BitSet> held,
-    Predicate<String> serves,
-    Function<StoredEvent, List<Object>> decoder) {}
+    Supplier<BitSet> held, Predicate<String> serves, Function<StoredEvent, List<Object>> decoder) {}

@@ -150,7 +150,9 @@ final class ProcessorCalls {
   private @Nullable MeshSpan startSpan(Task.Deliver task, CompletableFuture<?> outcome) {
     Tracing tracing = environment.tracing();
     MeshSpan span =
-        tracing == null ? null : tracing.start("process " + settings.name(), SpanKind.CONSUMER, null);
+        tracing == null
+            ? null
+            : tracing.start("process " + settings.name(), SpanKind.CONSUMER, null);
     if (span != null) {
       span.set(SEQUENCE_NUMBER, task.events().get(0).sequenceNumber()).set(ATTEMPT, task.attempt());
       var unused =

@@ -6,8 +6,8 @@ import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
 /**
- * The backoff of a failed event, which doubles from 100 ms to 1 minute and is shortened by up to 20%
- * at random. It uses the wall clock, because other nodes read the time from the database.
+ * The backoff of a failed event, which doubles from 100 ms to 1 minute and is shortened by up to
+ * 20% at random. It uses the wall clock, because other nodes read the time from the database.
  */
 record RetryBackoff(InstantSource clock, RandomGenerator random) {
   private static final long MIN_MILLIS = 100;

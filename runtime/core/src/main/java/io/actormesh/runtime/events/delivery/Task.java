@@ -23,8 +23,8 @@ sealed interface Task {
   record Read(String key, EventPosition after, int limit) implements Task {}
 
   /**
-   * A task of which only one runs at a time. A result therefore never predates an acknowledgement or
-   * failure that the scheduler knows to be stored.
+   * A task of which only one runs at a time. A result therefore never predates an acknowledgement
+   * or failure that the scheduler knows to be stored.
    */
   sealed interface Serial extends Task {}
 

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The threads of one consumer. A task never waits for another one, so tasks may block; the scheduler
- * bounds their number. Only one thread is woken at a time, so that a burst of short tasks causes few
- * context switches. Threads end after a minute without work. Thread-safe.
+ * The threads of one consumer. A task never waits for another one, so tasks may block; the
+ * scheduler bounds their number. Only one thread is woken at a time, so that a burst of short tasks
+ * causes few context switches. Threads end after a minute without work. Thread-safe.
  */
 final class WorkerPool implements Executor {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

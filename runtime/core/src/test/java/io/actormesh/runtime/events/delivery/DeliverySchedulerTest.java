@@ -132,7 +132,8 @@ class DeliverySchedulerTest {
   @Test
   void hangingRetriesLeaveSlotsFreeAndTakeTurns() {
     SimulatedNode node =
-        new SimulatedNode(1, SETTINGS.withConcurrency(4).withTimeout(Duration.ofSeconds(30)), TINY, 1);
+        new SimulatedNode(
+            1, SETTINGS.withConcurrency(4).withTimeout(Duration.ofSeconds(30)), TINY, 1);
     node.handler = event -> Outcome.FAIL;
     IntStream.range(0, 50).forEach(i -> node.commit("bad" + i, 1, true));
     node.commit("cured", 1, true);
@@ -163,7 +164,12 @@ class DeliverySchedulerTest {
         new SimulatedNode(seed, settings, seed % 4 == 0 ? DeliveryLimits.DEFAULT : TINY, 100);
     node.databaseFailureRate = seed % 2 * 0.02;
     node.handler =
-        event -> node.random.nextInt(20) == 0 ? Outcome.values()[node.random.nextInt(3)] : Outcome.SUCCEED;
+        event ->
+            switch (node.random.nextInt(60)) {
+              case 0 -> Outcome.FAIL;
+              case 1 -> Outcome.HANG;
+              default -> Outcome.SUCCEED;
+            };
     int keys = 2 + seed % 7 * 8;
     for (int i = 0; i < 1500; i++) {
       String key = "k" + node.random.nextInt(keys);

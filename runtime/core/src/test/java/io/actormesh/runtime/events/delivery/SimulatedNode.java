@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A scheduler with a model of its database, in virtual time. Every run fails if an event is skipped,
- * if a key has two deliveries in flight, or if a limit is exceeded.
+ * A scheduler with a model of its database, in virtual time. Every run fails if an event is
+ * skipped, if a key has two deliveries in flight, or if a limit is exceeded.
  */
 final class SimulatedNode {
   static final EventSource SOURCE = new EventSource("blog", "blog|", 8);
@@ -75,7 +75,8 @@ final class SimulatedNode {
       List<StoredEvent> events = database.range(key, first, first + count - 1);
       EventPosition previous = reported.put(key, events.get(count - 1).position());
       scheduler.onCommitted(
-          events, first == 1 || new EventPosition(first - 1, events.get(0).writer()).equals(previous));
+          events,
+          first == 1 || new EventPosition(first - 1, events.get(0).writer()).equals(previous));
       poll();
     }
   }

@@ -33,7 +33,8 @@ public final class ConsumerFindings {
     for (DeclaredConsumer consumer : consumers) {
       String service = consumer.settings().service();
       if (!names.add(consumer.settings().name())) {
-        findings.add(error(consumer, "the name is declared twice", "Give each consumer its own name"));
+        findings.add(
+            error(consumer, "the name is declared twice", "Give each consumer its own name"));
       }
       checkSource(consumer, find(declared, service)).ifPresent(findings::add);
       Optional<Hosting<?>> source = find(hosted, service);
@@ -44,7 +45,9 @@ public final class ConsumerFindings {
         findings.add(
             error(
                 consumer,
-                "consumers require the journal of actormesh-state, but " + service + " does not use it",
+                "consumers require the journal of actormesh-state, but "
+                    + service
+                    + " does not use it",
                 "Add the actormesh-state module, remove pekko.persistence.journal.plugin, and set"
                     + " actormesh.state.url"));
       }

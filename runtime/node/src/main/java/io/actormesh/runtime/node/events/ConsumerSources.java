@@ -40,7 +40,8 @@ final class ConsumerSources {
     return inspected.computeIfAbsent(service, name -> whenStarted(name).thenCompose(Supplier::get));
   }
 
-  private CompletableFuture<Supplier<CompletionStage<ConsumedService>>> whenStarted(String service) {
+  private CompletableFuture<Supplier<CompletionStage<ConsumedService>>> whenStarted(
+      String service) {
     var future = started.get(service);
     if (future == null) {
       throw new IllegalArgumentException(

@@ -107,7 +107,10 @@ final class LocalConsumer {
 
   private void onRegistrationFailed(ConsumedService source, RuntimeException failure) {
     String warning =
-        "Failed to register the consumer '" + settings.name() + "'; retrying: " + failure.getMessage();
+        "Failed to register the consumer '"
+            + settings.name()
+            + "'; retrying: "
+            + failure.getMessage();
     if (problem == null && !stopped) {
       LOG.warn("{}", warning);
     }
