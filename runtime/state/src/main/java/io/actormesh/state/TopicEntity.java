@@ -1,8 +1,8 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.events.topic.TopicHost;
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicProtocol.Command;
 import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;

@@ -55,7 +55,8 @@ final class TopicTable implements TopicStorage.Messages {
   public boolean anyStoredBy(Instant time) {
     String sql = journal.expand(ANY + IN_ORDER + 1);
     return database.run(
-        connection -> Jdbc.exists(connection, sql, prefix, limit, prefix + "%", time.toEpochMilli()));
+        connection ->
+            Jdbc.exists(connection, sql, prefix, limit, prefix + "%", time.toEpochMilli()));
   }
 
   @Override

@@ -93,7 +93,9 @@ abstract class TopicDeliveryContract {
     }
   }
 
-  /** Counts each vote, and publishes each count as news. Both handlers fail after their first call. */
+  /**
+   * Counts each vote, and publishes each count as news. Both handlers fail after their first call.
+   */
   private void declareTally(MeshNodeBuilder node) {
     node.host(Tally.CONTRACT, Placement.keyed("key").storing(Tally.Counted.class), Tally::new)
         .subscribe(

@@ -22,8 +22,8 @@ public interface MessageHandler<T, C> {
    * {@code ask} or {@code askWithStatus}, because {@code tell} completes before the service has
    * processed the message.
    *
-   * @param message the message. Its key is the ordering key, or a generated key that starts with {@code
-   *     #}
+   * @param message the message. Its key is the ordering key, or a generated key that starts with
+   *     {@code #}
    * @param service the client of the subscribing service. Its calls to deduplicated operations have
    *     an idempotency key that is the same for every delivery of the message
    */

@@ -16,8 +16,8 @@ import org.apache.pekko.Done;
 public interface Publisher<T> {
 
   /**
-   * Publishes a message that subscribers may handle in any order. If its handler fails, at most
-   * the messages with identical content wait for it.
+   * Publishes a message that subscribers may handle in any order. If its handler fails, at most the
+   * messages with identical content wait for it.
    */
   CompletableFuture<Done> publish(T message);
 

@@ -44,8 +44,8 @@ public final class Topic<T> {
   /**
    * Returns a topic that retains its messages for 7 days.
    *
-   * @param name the name of the topic, which must match {@code [a-z][a-z0-9-]{0,62}} and must differ
-   *     from the name of every service
+   * @param name the name of the topic, which must match {@code [a-z][a-z0-9-]{0,62}} and must
+   *     differ from the name of every service
    * @param type the message type, such as a record or a sealed interface of records. It follows the
    *     same rules as a stored event
    * @throws io.actormesh.runtime.contract.ContractException if the name or the type is invalid

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.events.topic;
 
-import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package io.actormesh.runtime.events.topic;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.MessageHandler;
@@ -29,8 +29,7 @@ public final class Relay<T, C> {
   private final MessageHandler<T, C> handler;
   private final Clients clients;
 
-  private Relay(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
+  private Relay(Subscription<T, C> subscription, MessageHandler<T, C> handler, Clients clients) {
     this.subscription = subscription;
     this.handler = handler;
     this.clients = clients;
@@ -52,7 +51,8 @@ public final class Relay<T, C> {
       return Behaviors.same();
     }
     try {
-      var unused = handle(delivery, value).handle(Relay::toReply).thenAccept(delivery.replyTo()::tell);
+      var unused =
+          handle(delivery, value).handle(Relay::toReply).thenAccept(delivery.replyTo()::tell);
     } catch (Exception | LinkageError | AssertionError e) {
       // Restarting the actor would also fail the deliveries of other keys.
       delivery.replyTo().tell(toReply(null, e));
@@ -75,8 +75,8 @@ public final class Relay<T, C> {
   }
 
   /**
-   * Returns the context of the current delivery, with the subscribing service in place of the relay.
-   * The service then calls itself, as it does for a reminder, and needs no access rule.
+   * Returns the context of the current delivery, with the subscribing service in place of the
+   * relay. The service then calls itself, as it does for a reminder, and needs no access rule.
    */
   private CallContext parent() {
     CallContext call = CallContext.current().orElseThrow();

@@ -26,8 +26,11 @@ public final class RelayCalls implements EventProcessor {
   public CompletionStage<Done> process(EventBatch batch) {
     Event<Object> event = batch.events().get(0);
     byte[] payload = ((Published) event.value()).payload();
-    return clients.client(relay, batch.context()).askWithStatus(
-        replyTo ->
-            new Deliver(event.key(), event.sequenceNumber(), event.timestamp(), payload, replyTo));
+    return clients
+        .client(relay, batch.context())
+        .askWithStatus(
+            replyTo ->
+                new Deliver(
+                    event.key(), event.sequenceNumber(), event.timestamp(), payload, replyTo));
   }
 }

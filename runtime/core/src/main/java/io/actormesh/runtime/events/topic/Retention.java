@@ -7,9 +7,9 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Deletes the expired messages of a topic. It scans the journal rather than the entities, so it also
- * covers idle keys. A scan starts ten times per retention period, and proceeds in bounded steps. Not
- * thread-safe.
+ * Deletes the expired messages of a topic. It scans the journal rather than the entities, so it
+ * also covers idle keys. A scan starts ten times per retention period, and proceeds in bounded
+ * steps. Not thread-safe.
  */
 public final class Retention {
 

@@ -48,8 +48,7 @@ public final class TopicFailures {
     }
     String hint =
         switch (mesh.code()) {
-          case NO_ROUTE, UNKNOWN_SERVICE ->
-              notHosted(mesh.service()) + " ";
+          case NO_ROUTE, UNKNOWN_SERVICE -> notHosted(mesh.service()) + " ";
           case UNKNOWN_OPERATION ->
               "'" + mesh.service() + "' is a service, not a topic. Rename the topic. ";
           default -> "";

@@ -30,8 +30,8 @@ public final class TopicProtocol {
   public static final String SUBSCRIPTIONS_KEY = "#subscriptions";
 
   /**
-   * The idle time after which an entity is passivated. It is short, because a message without an ordering key has
-   * its own entity, and recovery reads only a sequence number.
+   * The idle time after which an entity is passivated. It is short, because a message without an
+   * ordering key has its own entity, and recovery reads only a sequence number.
    */
   public static final Duration IDLE_AFTER = Duration.ofSeconds(3);
 

@@ -47,7 +47,11 @@ public final class TopicPublisher<T> implements Publisher<T> {
     if (requireNonNull(orderingKey, "orderingKey").length() > TopicProtocol.MAX_KEY_LENGTH) {
       return fail(
           FailureCode.BAD_REQUEST,
-          "orderingKey has " + orderingKey.length() + " characters (expected: at most " + TopicProtocol.MAX_KEY_LENGTH + ")");
+          "orderingKey has "
+              + orderingKey.length()
+              + " characters (expected: at most "
+              + TopicProtocol.MAX_KEY_LENGTH
+              + ")");
     }
     Optional<String> problem = HeldPartitions.validateKey("orderingKey", orderingKey);
     return problem.isPresent()

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The parts of a topic that depend on Pekko Persistence and SQL. The implementation is in the {@code
- * actormesh-state} module and is loaded through {@link java.util.ServiceLoader}.
+ * The parts of a topic that depend on Pekko Persistence and SQL. The implementation is in the
+ * {@code actormesh-state} module and is loaded through {@link java.util.ServiceLoader}.
  */
 public interface TopicStorage {
 

@@ -30,6 +30,7 @@ public record TypeSignature(List<String> names, String schema) {
               + other.names
               + " on the other node; use the same simple class name, or add @FormerName");
     }
-    return SchemaCompatibility.findIncompatibility(AS_OPERATION + schema, AS_OPERATION + other.schema);
+    return SchemaCompatibility.findIncompatibility(
+        AS_OPERATION + schema, AS_OPERATION + other.schema);
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.node.events;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.function.Predicate;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,8 @@ public final class NodeTopics {
   }
 
   /**
-   * Returns whether a service runs on this node. A relay runs wherever its subscribing service does.
+   * Returns whether a service runs on this node. A relay runs wherever its subscribing service
+   * does.
    *
    * @param included tests whether {@code MESH_SERVICES} includes a name
    */
@@ -104,8 +105,8 @@ public final class NodeTopics {
   }
 
   /**
-   * Starts the background tasks and registers the subscriptions. The stage completes after the first
-   * attempt to register each subscription, because a subscriber may start before its topic.
+   * Starts the background tasks and registers the subscriptions. The stage completes after the
+   * first attempt to register each subscription, because a subscriber may start before its topic.
    */
   public CompletionStage<Done> start() {
     hosted.values().forEach(HostedTopic::start);

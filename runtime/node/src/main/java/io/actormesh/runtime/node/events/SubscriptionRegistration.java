@@ -88,13 +88,15 @@ final class SubscriptionRegistration {
                   if (failure == null) {
                     onSuccess();
                   } else {
-                    onFailure(TopicFailures.describe(TopicFailures.explain(failure)), RETRY_INTERVAL);
+                    onFailure(
+                        TopicFailures.describe(TopicFailures.explain(failure)), RETRY_INTERVAL);
                   }
                 });
   }
 
   private boolean isHosted() {
-    return node.registry().get().instances(subscription.topic().name()).stream().anyMatch(ServiceInstance::selectable);
+    return node.registry().get().instances(subscription.topic().name()).stream()
+        .anyMatch(ServiceInstance::selectable);
   }
 
   private void onSuccess() {

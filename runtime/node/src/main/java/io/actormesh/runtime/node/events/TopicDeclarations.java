@@ -81,7 +81,9 @@ public final class TopicDeclarations {
             Finding.error(
                 subscription.toString(),
                 "",
-                "the subscribing service " + subscriber.service() + " is not hosted by this application",
+                "the subscribing service "
+                    + subscriber.service()
+                    + " is not hosted by this application",
                 "Declare the subscription on the builder that hosts " + subscriber.service()));
       }
     }

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.events;
 
-import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.topic.RelayCalls;
@@ -68,7 +68,8 @@ final class TopicDeliveries {
 
   private void start(String name) {
     RelayCalls processor =
-        new RelayCalls(node.clients().clients(), contracts.computeIfAbsent(name, RelayProtocol::contract));
+        new RelayCalls(
+            node.clients().clients(), contracts.computeIfAbsent(name, RelayProtocol::contract));
     // The subscription is already registered, so the starting point has no effect.
     ConsumerSettings settings =
         ConsumerSettings.builtIn(name, topic, false).withTimeout(RelayProtocol.TIMEOUT);

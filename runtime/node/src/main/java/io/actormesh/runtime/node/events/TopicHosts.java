@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that host a topic, with the retention that each declares. A node publishes its retention
- * as a label of its instance.
+ * The nodes that host a topic, with the retention that each declares. A node publishes its
+ * retention as a label of its instance.
  *
  * @param hosts the hosts, in the same order on all nodes
  */
@@ -70,6 +70,7 @@ record TopicHosts(Topic<?> topic, NodeId self, List<Host> hosts) {
             + hosts.stream()
                 .map(host -> host.name() + ": " + host.retention())
                 .collect(Collectors.joining(", "))
-            + "), so the longest applies. Pass the same value to Topic.withRetention on all hosts.");
+            + "), so the longest applies. Pass the same value to Topic.withRetention on all"
+            + " hosts.");
   }
 }
