@@ -33,7 +33,7 @@ record Shop(DemoMesh mesh, Path logs) {
       throws IOException {
     FreePorts ports = new FreePorts(new SplittableRandom());
     Path logs = createLogDirectory();
-    ShopDatabase database = ShopDatabase.start();
+    ShopDatabase database = ShopDatabase.start(jar);
     List<Node> nodes = new ArrayList<>();
     for (String warehouse : WAREHOUSES) {
       nodes.add(new Node("n" + (nodes.size() + 1), warehouse, jar, logs, database.url(), ports));
