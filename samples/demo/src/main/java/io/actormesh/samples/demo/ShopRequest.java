@@ -28,7 +28,7 @@ record ShopRequest(
   static final Duration TIMEOUT = DEADLINE.multipliedBy(3);
 
   /** The number of services of the shop. */
-  static final int SERVICES = 7;
+  static final int SERVICES = 9;
 
   private static final List<String> SKUS = List.of("mug", "lamp", "chair", "rug");
   private static final int ONE_PIANO_IN = 20;
