@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The PostgreSQL server that {@code benchmarks/with-postgresql} has started. */
-final class EventStore {
+public final class EventStore {
 
   private static final String INSERT_ONE_EVENT =
       """
@@ -34,18 +34,18 @@ final class EventStore {
    * Creates a store for the server identified by the environment variables {@code PGPORT} and
    * {@code PGUSER}.
    */
-  EventStore() {
+  public EventStore() {
     url =
         "jdbc:postgresql://127.0.0.1:%s/postgres?user=%s"
             .formatted(System.getenv("PGPORT"), System.getenv("PGUSER"));
   }
 
-  String url() {
+  public String url() {
     return url;
   }
 
   /** Recreates the tables and forces a checkpoint to flush the previous contender's writes. */
-  void reset() throws SQLException {
+  public void reset() throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
@@ -54,11 +54,15 @@ final class EventStore {
     new JdbcStateStore().prepare(new StateSettings(url, "", "", Path.of("unused"), 1, true));
   }
 
-  long countEvents() throws SQLException {
+  public long countEvents() throws SQLException {
+    return countRows("event_journal WHERE NOT deleted");
+  }
+
+  /** Returns the number of rows in a table. */
+  public long countRows(String table) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
-        ResultSet count =
-            statement.executeQuery("SELECT count(*) FROM event_journal WHERE NOT deleted")) {
+        ResultSet count = statement.executeQuery("SELECT count(*) FROM " + table)) {
       return count.next() ? count.getLong(1) : 0;
     }
   }
