@@ -1,0 +1,123 @@
+package io.actormesh.state.checker;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.state.PostgresServer;
+import io.actormesh.test.UnusedPorts;
+import io.actormesh.testkit.jvm.JvmMesh;
+import io.actormesh.testkit.jvm.JvmNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+/** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL server. */
+final class Deployment implements AutoCloseable {
+
+  /** The timeout of every wait, which allows for a heavily loaded machine. */
+  static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+  private static final int NODES = 3;
+
+  private final JvmMesh mesh = JvmMesh.of(CheckerNode.class, 1);
+  private final DeliveryLog log;
+  private final List<JvmNode> nodes = new CopyOnWriteArrayList<>();
+  private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
+  private volatile PostgresServer database;
+  private int release = 1;
+
+  /** Creates a deployment without nodes. Closing it also stops the database. */
+  Deployment(PostgresServer database, DeliveryLog log) {
+    this.database = database;
+    this.log = log;
+  }
+
+  PostgresServer database() {
+    return database;
+  }
+
+  /** Returns the nodes that have become ready and have not been stopped. */
+  List<JvmNode> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /** Returns the release of the application that new nodes run. */
+  int release() {
+    return release;
+  }
+
+  void nextRelease() {
+    release++;
+  }
+
+  /** Starts the nodes of a new cluster. */
+  void startCluster() {
+    List<Integer> ports = IntStream.range(0, NODES).mapToObj(node -> UnusedPorts.next()).toList();
+    List<JvmNode> launched = ports.stream().map(port -> launch(port, ports)).toList();
+    launched.forEach(node -> node.awaitReady(TIMEOUT));
+    nodes.addAll(launched);
+  }
+
+  /** Starts a node that joins the cluster, and waits until it is ready. */
+  JvmNode addNode() {
+    JvmNode node = launch(UnusedPorts.next(), nodes.stream().map(clusterPorts::get).toList());
+    node.awaitReady(TIMEOUT);
+    nodes.add(node);
+    return node;
+  }
+
+  private JvmNode launch(int port, List<Integer> seeds) {
+    String name = "n" + (clusterPorts.size() + 1);
+    JvmNode node =
+        mesh.node(name)
+            .arguments(name, Integer.toString(release), log.directory().toString())
+            .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
+            .env("MESH_PORT", Integer.toString(port))
+            .env(
+                "MESH_SEEDS", seeds.stream().map(seed -> "127.0.0.1:" + seed).collect(joining(",")))
+            .env("MESH_STATE_URL", database.url())
+            .env("MESH_STATE_USER", "shop")
+            .launch();
+    clusterPorts.put(node, port);
+    return node;
+  }
+
+  /** Sends SIGTERM to a node, and asserts that it drains and exits. */
+  void drain(JvmNode node) {
+    assertThat(node.alive()).as("%s is running", node).isTrue();
+    nodes.remove(node);
+    node.sigterm();
+    assertThat(node.awaitEnd(TIMEOUT)).as("exit code of %s", node).isIn(0, 143);
+  }
+
+  /** Sends SIGKILL to a node, and asserts that this signal terminated it. */
+  void kill(JvmNode node) {
+    node.kill9();
+    nodes.remove(node);
+    assertThat(node.awaitEnd(TIMEOUT)).as("exit code of %s", node).isEqualTo(137);
+  }
+
+  /** Replaces the database server with a new server that is restored from a dump. */
+  void moveDatabase() throws IOException, InterruptedException {
+    try (PostgresServer previous = database) {
+      database = previous.dumpAndRestore();
+    }
+  }
+
+  String logs() throws IOException {
+    return mesh.logs() + "\n----- PostgreSQL\n" + database.log();
+  }
+
+  @Override
+  public void close() {
+    try {
+      mesh.close();
+    } finally {
+      database.close();
+    }
+  }
+}

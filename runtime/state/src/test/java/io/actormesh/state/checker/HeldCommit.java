@@ -1,0 +1,107 @@
+package io.actormesh.state.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.state.PostgresServer;
+import io.actormesh.state.Sql;
+import io.actormesh.state.checker.Workload.TrackedWrite;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+
+/**
+ * A write of a node whose commit is held for a minute, while later writes commit. A deferred
+ * trigger makes the commit wait for an advisory lock. PostgreSQL does not apply the statement
+ * timeout to a commit, so the write succeeds long after the node has reported it as failed.
+ */
+final class HeldCommit {
+
+  private static final Duration DURATION = Duration.ofMinutes(1);
+
+  private static final String TRIGGER =
+      """
+      create or replace function hold_commit() returns trigger language plpgsql
+        as 'begin perform pg_advisory_xact_lock_shared(4711); return null; end';
+      create constraint trigger %1$s after insert on event_journal initially deferred
+        for each row when (new.persistence_id = 'accounts|%1$s') execute function hold_commit()
+      """;
+
+  private static final String WAITING =
+      "pg_locks where locktype = 'advisory' and objid = 4711 and not granted";
+
+  private final Run run;
+  private final PostgresServer database;
+  private final Connection lock;
+  private final TrackedWrite write;
+
+  private HeldCommit(Run run, Connection lock, TrackedWrite write) {
+    this.run = run;
+    this.database = run.deployment().database();
+    this.lock = lock;
+    this.write = write;
+  }
+
+  /**
+   * Sends a write and returns when its commit is waiting. The caller must then call {@link
+   * #finish}.
+   */
+  static HeldCommit begin(Run run) throws Exception {
+    PostgresServer database = run.deployment().database();
+    String account = "held" + run.workload().writeIds().size();
+    run.workload().write(account);
+    HeldCommit held =
+        new HeldCommit(run, Sql.connect(database.url()), run.workload().prepare(account));
+    // A node writes the events of many keys in one transaction. Nothing else may be written now,
+    // because other keys would be held too.
+    return run.workload()
+        .whilePaused(
+            () -> {
+              run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0);
+              database.execute(TRIGGER.formatted(account));
+              held.execute("select pg_advisory_lock(4711)");
+              held.sendAndExpectFailure();
+              run.awaitCondition("the held commit", () -> database.count(WAITING) > 0);
+              return held;
+            });
+  }
+
+  /** Releases the commit after a minute, and returns the evidence that it was held. */
+  String finish() throws Exception {
+    long startNanos = System.nanoTime();
+    String stored = "event_journal where persistence_id = 'accounts|" + write.account + "'";
+    try (lock) {
+      Thread.sleep(DURATION.toMillis() / 2);
+      // This retry makes the entity recover a state that lacks the held event.
+      sendAndExpectFailure();
+      run.awaitProgress();
+      Thread.sleep(Math.max(0, DURATION.toMillis() - (System.nanoTime() - startNanos) / 1_000_000));
+      assertThat(database.count(WAITING)).as("waiting commits").isOne();
+      assertThat(database.count(stored)).as("committed events of the held account").isOne();
+    }
+    long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+    // No request is sent until the event has arrived, so the mesh has to discover it by itself.
+    for (String handler : Run.HANDLERS) {
+      run.awaitCondition(
+          "the held event at " + handler,
+          () -> run.log().received(handler, write.account).contains(write.id));
+    }
+    long later =
+        database.count("event_journal where ordering > (select max(ordering) from " + stored + ")");
+    assertThat(later).as("events with a higher journal offset").isPositive();
+    write.sendUntilAcknowledged();
+    run.workload().write(write.account);
+    return "held for %d s, and delivered although %d events had a higher journal offset"
+        .formatted(seconds, later);
+  }
+
+  private void sendAndExpectFailure() throws Exception {
+    assertThat(write.send()).as("the held write is acknowledged").isFalse();
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Statement statement = lock.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
