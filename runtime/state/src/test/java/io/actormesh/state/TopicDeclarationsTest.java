@@ -46,21 +46,21 @@ class TopicDeclarationsTest {
   interface Old {
     sealed interface Parcel {}
 
-    record Sent(String id) implements Parcel {}
+    record Sent(String id) implements Old.Parcel {}
   }
 
   interface Current {
     sealed interface Parcel {}
 
-    record Sent(String id, String carrier) implements Parcel {}
+    record Sent(String id, String carrier) implements Current.Parcel {}
   }
 
   interface Future {
     sealed interface Parcel {}
 
-    record Sent(String id, String carrier, int grams) implements Parcel {}
+    record Sent(String id, String carrier, int grams) implements Future.Parcel {}
 
-    record Lost(String id) implements Parcel {}
+    record Lost(String id) implements Future.Parcel {}
   }
 
   interface Conflicting {
