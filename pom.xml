@@ -694,6 +694,7 @@
                 <include>io/actormesh/runtime/contract/*.java</include>
                 <include>io/actormesh/runtime/controller/*.java</include>
                 <include>io/actormesh/runtime/entity/*.java</include>
+                <include>io/actormesh/runtime/events/*.java</include>
                 <include>io/actormesh/runtime/external/*.java</include>
                 <include>io/actormesh/runtime/failure/*.java</include>
                 <include>io/actormesh/runtime/health/*.java</include>
