@@ -4,9 +4,11 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.view.View;
 import io.actormesh.testkit.MeshCluster;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -39,14 +41,20 @@ final class ViewAdmin {
     return Stages.get(mesh.node(0).consumers().parked(view.table().consumer(), 10)).toString();
   }
 
-  /** Returns whether the request to retire a version succeeds. */
-  static boolean retire(MeshNode node, View<?> view) {
-    return Stages.succeeds(node.consumers().remove(view.table().consumer()));
+  /** Requests the retirement of a version, and returns the HTTP status. */
+  static int retire(MeshNode node, View<?> view) {
+    String name = URLEncoder.encode(view.table().consumer(), StandardCharsets.UTF_8);
+    return send(node, "POST", "/mesh/v1/consumers/" + name + "/retire").statusCode();
   }
 
   static String get(MeshNode node, String path) {
+    return send(node, "GET", path).body();
+  }
+
+  private static HttpResponse<String> send(MeshNode node, String method, String path) {
     URI uri = URI.create("http://127.0.0.1:" + node.adminPort() + path);
-    HttpRequest request = HttpRequest.newBuilder(uri).build();
-    return Stages.get(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())).body();
+    HttpRequest request =
+        HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build();
+    return Stages.get(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
   }
 }

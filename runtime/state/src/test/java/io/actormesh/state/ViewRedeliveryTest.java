@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static io.actormesh.state.Stages.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
@@ -27,9 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -37,29 +38,13 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ViewRedeliveryTest {
 
-  @Tag("extended")
-  static class OnPostgresTest extends ViewRedeliveryTest {
-    private PostgresServer server;
-
-    @Override
-    String startDatabase() throws Exception {
-      server = PostgresServer.start();
-      return server.url();
-    }
-
-    @Override
-    void stopDatabase() throws Exception {
-      if (server != null) {
-        server.close();
-      }
-    }
-  }
-
   record Log(String text) {}
 
   private static final EventSource SOURCE = new EventSource("item", "item|", 8);
 
-  /** Concatenates the events. The event "-" deletes the row, and "!" fails. */
+  private static final Semaphore HANGING = new Semaphore(0);
+
+  /** Concatenates the events. The event "-" deletes the row, "!" fails, and "~" hangs. */
   private static final View<Log> VIEW =
       View.of("logs", 1, Item.CONTRACT, Log.class)
           .fold(
@@ -68,6 +53,10 @@ class ViewRedeliveryTest {
                   switch (event.value()) {
                     case "-" -> Optional.empty();
                     case "!" -> throw new AssertionError("the fold failed");
+                    case "~" -> {
+                      HANGING.acquireUninterruptibly();
+                      yield Optional.of(new Log("released"));
+                    }
                     default -> Optional.of(new Log(row.map(Log::text).orElse("") + event.value()));
                   });
 
@@ -153,7 +142,7 @@ class ViewRedeliveryTest {
                     .map(it -> new Event<>(key, it.sequenceNumber(), it.time(), it.payload().get()))
                     .toList(),
                 new CallContext("", "", "", Priority.SHEDDABLE, 0, 1, null, null, Baggage.EMPTY),
-                Runnable::run,
+                task -> new Thread(task).start(),
                 consumer,
                 ConsumerFixture.acknowledgement(events).get(0)));
   }
@@ -220,6 +209,22 @@ class ViewRedeliveryTest {
     get(deliver(0, events));
 
     assertThat(row("skipped")).containsExactly("bc@3");
+  }
+
+  @Test
+  void hangingFoldDelaysOnlyItsKey() throws Exception {
+    CompletionStage<?> hanging = deliver(0, persist("hanging", "~"));
+    try {
+      await().until(HANGING::hasQueuedThreads);
+
+      get(deliver(0, persist("bystander", "a")));
+
+      assertThat(row("bystander")).containsExactly("a@1");
+    } finally {
+      HANGING.release();
+    }
+    get(hanging);
+    assertThat(row("hanging")).containsExactly("released@1");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -88,7 +89,20 @@ class ViewVersionsTest {
   @Test
   @Timeout(value = 3, unit = MINUTES)
   void oldVersionServesAndStaysCurrentUntilTheNewOneIsBuilt() throws SQLException {
-    try (MeshCluster mesh = start(2, "")) {
+    replaceAndRetireVersion("");
+  }
+
+  @Test
+  @Tag("extended")
+  @Timeout(value = 3, unit = MINUTES)
+  void versionIsReplacedAndRetiredOnPostgres() throws Exception {
+    try (PostgresServer database = PostgresServer.start()) {
+      replaceAndRetireVersion(database.settings());
+    }
+  }
+
+  private void replaceAndRetireVersion(String config) throws SQLException {
+    try (MeshCluster mesh = start(2, config)) {
       awaitStatus(mesh.view(Item.VIEW), ViewStatus.READY);
       putAll(mesh);
 
@@ -120,10 +134,10 @@ class ViewVersionsTest {
           .isEqualTo(KEYS.subList(10, 30));
 
       MeshNode last = deploy(mesh, V2);
-      assertThat(ViewAdmin.retire(last, Item.VIEW)).isFalse();
+      assertThat(ViewAdmin.retire(last, Item.VIEW)).isEqualTo(409);
       mesh.drain(updated);
       mesh.drain(second);
-      await().atMost(30, SECONDS).until(() -> ViewAdmin.retire(last, Item.VIEW));
+      await().atMost(30, SECONDS).until(() -> ViewAdmin.retire(last, Item.VIEW) == 200);
       putAll(last);
       assertAllRows(last.view(V2), 4, 2);
       assertThat(ViewAdmin.select(mesh, "SELECT consumer FROM actormesh_view"))

@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Folds events into the rows of a view. Folds run before the transaction, so a failing fold affects
- * only its key. Three rules make each event count exactly once:
+ * The steps that apply events to the rows of a view: reading the rows, folding, and writing. Three
+ * rules make each event count exactly once:
  *
  * <ul>
  *   <li>Events up to the row's sequence number are ignored.
@@ -42,15 +43,16 @@ record RowUpdates<R>(View<R> view, ViewState state) {
    * A batch and its result.
    *
    * @param from the sequence number of the first event that is not known to be applied or skipped
+   * @param retried whether the database has already rejected a row of this delivery
    */
-  record Delivery(EventBatch batch, long from, CompletableFuture<Done> result) {
+  record Delivery(EventBatch batch, long from, boolean retried, CompletableFuture<Done> result) {
 
     String key() {
       return batch.key();
     }
 
     Delivery startingAt(long sequenceNumber) {
-      return new Delivery(batch, Math.max(from, sequenceNumber), result);
+      return new Delivery(batch, Math.max(from, sequenceNumber), retried, result);
     }
 
     Acknowledgement acknowledgement() {
@@ -60,55 +62,90 @@ record RowUpdates<R>(View<R> view, ViewState state) {
     void succeed() {
       result.complete(Done.getInstance());
     }
-  }
 
-  /** Applies deliveries for different keys, and completes all of them. Blocks. */
-  void apply(List<Delivery> group) {
-    apply(group, true);
-  }
-
-  /** If the database rejects a row, retries each key on its own, so that only that key fails. */
-  private void apply(List<Delivery> group, boolean mayRetry) {
-    try {
-      List<Delivery> remaining = group;
-      while (!remaining.isEmpty()) {
-        remaining = stillPending(commit(remaining));
-      }
-    } catch (RuntimeException | Error e) {
-      for (Delivery delivery : group) {
-        if (!mayRetry || !isRowError(e)) {
-          delivery.result().completeExceptionally(e);
-        } else if (!delivery.result().isDone()) {
-          apply(List.of(delivery), false);
-        }
-      }
+    void fail(Throwable failure) {
+      result.completeExceptionally(failure);
     }
   }
 
-  /** Runs one transaction, and returns the deliveries whose first event was no longer pending. */
-  private List<Delivery> commit(List<Delivery> group) {
+  /** A delivery and the row that its events have produced. */
+  record Folded(Delivery delivery, RowChange change) {}
+
+  /**
+   * Reads the rows of deliveries for different keys, and starts their folds. Blocks.
+   *
+   * @param onFolded receives the result of each successful fold, on the thread of the fold
+   */
+  void read(List<Delivery> group, Consumer<Folded> onFolded) {
     Map<String, ViewRow> stored = new HashMap<>();
-    List<String> keys = group.stream().map(Delivery::key).toList();
-    state.store().read(view.table(), keys).forEach(row -> stored.put(row.key(), row));
-    List<Delivery> folded = new ArrayList<>();
-    List<RowChange> changes = new ArrayList<>();
+    try {
+      List<String> keys = group.stream().map(Delivery::key).toList();
+      state.store().read(view.table(), keys).forEach(row -> stored.put(row.key(), row));
+    } catch (RuntimeException | Error e) {
+      group.forEach(delivery -> delivery.fail(e));
+      return;
+    }
     for (Delivery delivery : group) {
       ViewRow row = stored.get(delivery.key());
       Delivery rest = delivery.startingAt(row == null ? 1 : row.sequenceNumber() + 1);
       if (rest.from() > rest.batch().last()) {
         rest.succeed();
-        continue;
-      }
-      try {
-        changes.add(fold(rest, row));
-        folded.add(rest);
-      } catch (Throwable e) {
-        rest.result().completeExceptionally(e);
+      } else {
+        startFold(rest, row, onFolded);
       }
     }
-    Set<String> written = folded.isEmpty() ? Set.of() : write(folded, changes);
-    folded.stream().filter(each -> written.contains(each.key())).forEach(Delivery::succeed);
-    return folded.stream().filter(each -> !written.contains(each.key())).toList();
+  }
+
+  /**
+   * Runs a fold on the consumer's pool, where the delivery timeout applies. A fold that throws or
+   * never returns therefore delays only its own key.
+   */
+  private void startFold(Delivery delivery, @Nullable ViewRow row, Consumer<Folded> onFolded) {
+    Runnable task =
+        () -> {
+          try {
+            onFolded.accept(new Folded(delivery, fold(delivery, row)));
+          } catch (Throwable e) {
+            delivery.fail(e);
+          }
+        };
+    try {
+      delivery.batch().executor().execute(task);
+    } catch (RuntimeException | Error e) {
+      delivery.fail(e);
+    }
+  }
+
+  /**
+   * Writes the rows of different keys in one transaction. If the database rejects a row, writes
+   * each row in its own transaction, so that only that key fails. Blocks.
+   *
+   * @return the deliveries whose rows must be read and folded again; all others are completed
+   */
+  List<Delivery> write(List<Folded> group) {
+    try {
+      Set<String> written = commit(group);
+      List<Delivery> rejected = new ArrayList<>();
+      for (Folded each : group) {
+        if (written.contains(each.change().key())) {
+          each.delivery().succeed();
+        } else {
+          rejected.add(each.delivery());
+        }
+      }
+      return stillPending(rejected);
+    } catch (RuntimeException | Error e) {
+      if (isRowError(e) && group.size() > 1) {
+        return group.stream().flatMap(each -> write(List.of(each)).stream()).toList();
+      }
+      Delivery first = group.get(0).delivery();
+      if (isRowError(e) && !first.retried()) {
+        // Another node may have changed the row since it was read.
+        return List.of(new Delivery(first.batch(), first.from(), true, first.result()));
+      }
+      group.forEach(each -> each.delivery().fail(e));
+      return List.of();
+    }
   }
 
   private RowChange fold(Delivery delivery, @Nullable ViewRow stored) {
@@ -127,7 +164,8 @@ record RowUpdates<R>(View<R> view, ViewState state) {
   }
 
   /** Writes the rows whose events are still pending, and returns their keys. */
-  private Set<String> write(List<Delivery> deliveries, List<RowChange> changes) {
+  private Set<String> commit(List<Folded> group) {
+    List<Delivery> deliveries = group.stream().map(Folded::delivery).toList();
     Set<String> written = new HashSet<>();
     state
         .consumers()
@@ -136,7 +174,10 @@ record RowUpdates<R>(View<R> view, ViewState state) {
             deliveries.stream().map(Delivery::acknowledgement).toList(),
             (transaction, pending) -> {
               List<RowChange> accepted =
-                  changes.stream().filter(change -> pending.contains(change.key())).toList();
+                  group.stream()
+                      .map(Folded::change)
+                      .filter(change -> pending.contains(change.key()))
+                      .toList();
               state.store().write(transaction, view.table(), accepted);
               written.addAll(pending);
             });

@@ -2,6 +2,8 @@ package io.actormesh.runtime.view;
 
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.view.RowUpdates.Delivery;
+import io.actormesh.runtime.view.RowUpdates.Folded;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -11,11 +13,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 
 /**
- * The processor of one version of a view. One transaction is in flight at a time, and the keys that
- * arrive in the meantime share the next one. The consumer's concurrency bounds the queue.
+ * The processor of one version of a view. It alternates between reading the rows of new deliveries
+ * and writing the rows that have been folded, and never waits for a fold. The keys that arrive
+ * during a query or transaction share the next one. The consumer's concurrency bounds the queues.
  * Thread-safe.
  */
 final class ViewWriter implements EventProcessor {
@@ -25,8 +29,9 @@ final class ViewWriter implements EventProcessor {
 
   private final RowUpdates<?> updates;
   private final Executor executor;
-  private final Queue<RowUpdates.Delivery> queue = new ArrayDeque<>();
-  private boolean writing;
+  private final Queue<Delivery> unread = new ArrayDeque<>();
+  private final Queue<Folded> unwritten = new ArrayDeque<>();
+  private boolean draining;
 
   ViewWriter(RowUpdates<?> updates, Executor executor) {
     this.updates = updates;
@@ -40,33 +45,46 @@ final class ViewWriter implements EventProcessor {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<Done> result = new CompletableFuture<>();
-    synchronized (this) {
-      if (!writing) {
-        executor.execute(this::drain);
-        writing = true;
-      }
-      queue.add(new RowUpdates.Delivery(batch, batch.first(), result));
-    }
+    enqueue(unread, new Delivery(batch, batch.first(), false, result));
     return result;
   }
 
-  private void drain() {
-    for (List<RowUpdates.Delivery> group = nextGroup(); !group.isEmpty(); group = nextGroup()) {
-      updates.apply(group);
+  private synchronized <T> void enqueue(Queue<T> queue, T element) {
+    if (!draining) {
+      executor.execute(this::drain);
+      draining = true;
     }
+    queue.add(element);
   }
 
-  /** Removes deliveries for different keys. A key is queued twice if a delivery has timed out. */
-  private synchronized List<RowUpdates.Delivery> nextGroup() {
-    Map<String, RowUpdates.Delivery> group = new LinkedHashMap<>();
-    Iterator<RowUpdates.Delivery> queued = queue.iterator();
+  private void drain() {
+    do {
+      List<Delivery> deliveries = nextGroup(unread, Delivery::key);
+      if (!deliveries.isEmpty()) {
+        updates.read(deliveries, folded -> enqueue(unwritten, folded));
+      }
+      List<Folded> rows = nextGroup(unwritten, folded -> folded.change().key());
+      if (!rows.isEmpty()) {
+        updates.write(rows).forEach(remainder -> enqueue(unread, remainder));
+      }
+    } while (continueDraining());
+  }
+
+  private synchronized boolean continueDraining() {
+    draining = !unread.isEmpty() || !unwritten.isEmpty();
+    return draining;
+  }
+
+  /** Removes elements with different keys. A key is queued twice if a delivery has timed out. */
+  private synchronized <T> List<T> nextGroup(Queue<T> queue, Function<T, String> key) {
+    Map<String, T> group = new LinkedHashMap<>();
+    Iterator<T> queued = queue.iterator();
     while (queued.hasNext() && group.size() < MAX_KEYS) {
-      RowUpdates.Delivery delivery = queued.next();
-      if (group.putIfAbsent(delivery.key(), delivery) == null) {
+      T element = queued.next();
+      if (group.putIfAbsent(key.apply(element), element) == null) {
         queued.remove();
       }
     }
-    writing = !group.isEmpty();
     return List.copyOf(group.values());
   }
 }
