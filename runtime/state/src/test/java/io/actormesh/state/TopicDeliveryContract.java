@@ -275,6 +275,22 @@ abstract class TopicDeliveryContract {
   }
 
   @Test
+  void publishIsRepeatableIfTheLastMessageOfARunningEntityExpires() throws Exception {
+    publish(NEWS, "expiry", "expiry-1");
+    mesh.awaitConsumers("mail-from-news", "keyed-from-news", "single-from-news");
+    Sql.execute(url, "delete from event_journal where " + ofKeys("news", "expiry"));
+    Publisher<Note> publisher = mesh.node(0).publisher(NEWS).withIdempotencyKey("expiry");
+
+    eventually(
+        () ->
+            assertThat(publisher.publish("expiry", new Note("expiry-2")))
+                .succeedsWithin(30, SECONDS));
+
+    assertThat(stored("news", "expiry")).isEqualTo(1);
+    eventually(() -> assertThat(mail.received("expiry-")).contains("expiry-2"));
+  }
+
+  @Test
   void retentionDeletesMoreMessagesThanFitInOneBatch() throws Exception {
     publish(NEWS, "bulk", "bulk");
     // Copy the message into a topic without subscribers, as expired messages of 3 and 1,800 keys.
