@@ -2,6 +2,11 @@ package io.actormesh.runtime.view;
 
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.ViewTable;
+import io.actormesh.throttle.ConcurrencyLimiter;
+import io.actormesh.throttle.Decision.Refused;
+import io.actormesh.throttle.FixedLimit;
+import io.actormesh.throttle.Limiter.Outcome;
+import io.actormesh.throttle.Work;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -36,8 +40,10 @@ final class ViewReads {
 
   private final LocalViews.Environment environment;
   private final Executor threads;
-  private final Semaphore plainReads = new Semaphore(MAX_IN_FLIGHT);
-  private final Semaphore awaitingReads = new Semaphore(MAX_IN_FLIGHT);
+  private final ConcurrencyLimiter plainReads =
+      new ConcurrencyLimiter("view-reads", new FixedLimit(MAX_IN_FLIGHT));
+  private final ConcurrencyLimiter awaitingReads =
+      new ConcurrencyLimiter("view-waits", new FixedLimit(MAX_IN_FLIGHT));
   private volatile long nextLogNanos;
 
   ViewReads(LocalViews.Environment environment, Executor threads) {
@@ -54,8 +60,8 @@ final class ViewReads {
    */
   <T> CompletionStage<T> run(
       ViewTable table, Duration maxWait, Function<Duration, Optional<T>> attempt) {
-    Semaphore permits = maxWait.isZero() ? plainReads : awaitingReads;
-    if (!permits.tryAcquire()) {
+    ConcurrencyLimiter limiter = maxWait.isZero() ? plainReads : awaitingReads;
+    if (limiter.tryAcquire(Work.ONE, 0) instanceof Refused) {
       return CompletableFuture.failedFuture(
           ViewFailures.unavailable(
               String.format(
@@ -72,7 +78,7 @@ final class ViewReads {
             .orTimeout(maxWait.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
             .whenComplete(
                 (value, failure) -> {
-                  permits.release();
+                  limiter.release(Work.ONE, Outcome.UNUSED, 0, 0);
                   complete(result, value, failure == null ? null : translate(table, failure));
                 });
     submit(attempt, environment.ticker().nowNanos(), outcome);
