@@ -49,8 +49,10 @@ final class Acknowledgements {
 
   /**
    * The statement that deletes the rows of many keys, and returns the positions of the
-   * acknowledgements that need {@link #TRIM}. It uses a lateral subquery and row addresses instead
-   * of a join, for which a plan from the time of an empty table would scan the whole backlog.
+   * acknowledgements that are incomplete: a row needs {@link #TRIM}, or a concurrent update such as
+   * an operator's retry has changed its address. It uses a lateral subquery and row addresses
+   * instead of a join, for which a plan from the time of an empty table would scan the whole
+   * backlog.
    */
   private static final String POSTGRESQL_DELETE =
       """
@@ -65,8 +67,10 @@ final class Acknowledgements {
           WHERE p.first_number <= a.highest AND a.writer = (SELECT j.{writer} FROM {event_journal} j
             WHERE j.{persistenceId} = a.id AND j.{sequenceNumber} = a.highest)),
       removed AS (
-        DELETE FROM actormesh_pending WHERE ctid = ANY (ARRAY(SELECT address FROM found WHERE covered)))
-      SELECT place FROM found WHERE NOT covered\
+        DELETE FROM actormesh_pending WHERE ctid = ANY (ARRAY(SELECT address FROM found WHERE covered))
+          RETURNING 1)
+      SELECT DISTINCT place FROM found
+        WHERE NOT covered OR (SELECT count(*) FROM removed) < (SELECT count(*) FROM found WHERE covered)\
       """;
 
   private final NumberedSql delete = new NumberedSql(DELETE);
@@ -104,7 +108,7 @@ final class Acknowledgements {
       return;
     }
     EventSource source = consumer.source();
-    List<Acknowledgement> partial =
+    List<Acknowledgement> incomplete =
         Jdbc.query(
             connection,
             postgresDelete,
@@ -116,7 +120,8 @@ final class Acknowledgements {
             all.stream().map(each -> source.persistenceId(each.key())).toArray(String[]::new),
             all.stream().map(each -> each.last().writer()).toArray(String[]::new),
             consumer.id());
-    run(connection, checkedTrim, consumer, sorted(partial));
+    run(connection, checkedDelete, consumer, sorted(incomplete));
+    run(connection, checkedTrim, consumer, sorted(incomplete));
   }
 
   /** Applies the acknowledgements whose first event is still pending, and returns their keys. */

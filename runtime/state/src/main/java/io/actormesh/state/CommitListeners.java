@@ -74,7 +74,8 @@ final class CommitListeners implements Extension {
   /**
    * Throws if an entity of a consumed service has an ID that the triggers would not recognize. If
    * an entity of another service has such an ID, this method only logs an error, because a new
-   * consumer must not stop an unrelated service.
+   * consumer must not stop an unrelated service. The checks at startup miss such an ID only if it
+   * does not follow from the service's sample keys.
    */
   void checkPrefix(ActorPath actor, String persistenceId) {
     if (entries.isEmpty()) {

@@ -98,28 +98,41 @@ final class ConsumerSchema {
       """;
 
   /**
-   * The function that marks new events as pending. Its first query is cheaper than starting the
-   * INSERT, which matters to services without consumers. JIT compilation is disabled because {@code
-   * enable_seqscan = off} inflates the estimated cost of reading the small registry.
+   * The function that marks new events as pending. Services without consumers pay for its first
+   * query, which is cheaper than starting the INSERT.
    */
   private static final String CAPTURE_FUNCTION =
       """
-      CREATE OR REPLACE FUNCTION actormesh_capture_events() RETURNS trigger
-        LANGUAGE plpgsql SET search_path FROM CURRENT SET jit = off AS $$
+      CREATE OR REPLACE FUNCTION actormesh_capture_events() RETURNS trigger LANGUAGE plpgsql AS $$
       BEGIN
-        IF NOT EXISTS (SELECT FROM actormesh_consumer c, inserted e
-            WHERE starts_with(e.{persistenceId}, c.id_prefix) AND c.name IS NOT NULL) THEN
+        PERFORM FROM inserted e WHERE e.{persistenceId} ^@ ANY (ARRAY(
+          SELECT id_prefix::text FROM @schema.actormesh_consumer WHERE name IS NOT NULL));
+        IF NOT FOUND THEN
           RETURN NULL;
         END IF;
-        INSERT INTO actormesh_pending
+        INSERT INTO @schema.actormesh_pending
             (consumer_id, partition_id, entity_key, first_number, last_number, since)
-          SELECT c.id, actormesh_partition(substr(e.id, length(c.id_prefix) + 1), c.partitions),
+          SELECT c.id,
+              @schema.actormesh_partition(substr(e.id, length(c.id_prefix) + 1), c.partitions),
               substr(e.id, length(c.id_prefix) + 1), e.lowest, e.highest, coalesce(e.since, 0)
             FROM (SELECT {persistenceId} AS id, min({sequenceNumber}) AS lowest,
                 max({sequenceNumber}) AS highest, min({writeTimestamp}) AS since
               FROM inserted GROUP BY 1) e
-            JOIN actormesh_consumer c ON starts_with(e.id, c.id_prefix) AND c.name IS NOT NULL;
+            JOIN @schema.actormesh_consumer c
+              ON starts_with(e.id, c.id_prefix) AND c.name IS NOT NULL;
         RETURN NULL;
+      END $$\
+      """;
+
+  /**
+   * The condition of the deletion trigger, which reduces its cost for services without consumers.
+   */
+  private static final String IS_CONSUMED_FUNCTION =
+      """
+      CREATE OR REPLACE FUNCTION actormesh_is_consumed(text) RETURNS boolean LANGUAGE plpgsql AS $$
+      BEGIN
+        PERFORM FROM @schema.actormesh_consumer WHERE name IS NOT NULL AND $1 ^@ id_prefix;
+        RETURN FOUND;
       END $$\
       """;
 
@@ -154,6 +167,39 @@ final class ConsumerSchema {
       END $$\
       """;
 
+  /**
+   * The block that replaces the triggers. It is one statement, so that no write escapes the
+   * triggers if the script is repeated outside a transaction. A trigger runs with the privileges of
+   * the writer, so every role that can write to the journal is granted access to the new tables.
+   */
+  private static final String TRIGGERS =
+      """
+      DO $$
+      DECLARE
+        writer text;
+      BEGIN
+        DROP TRIGGER IF EXISTS actormesh_capture ON {event_journal};
+        DROP TRIGGER IF EXISTS actormesh_retain ON {event_journal};
+        CREATE TRIGGER actormesh_capture AFTER INSERT ON {event_journal}
+          REFERENCING NEW TABLE AS inserted
+          FOR EACH STATEMENT EXECUTE FUNCTION actormesh_capture_events();
+        CREATE TRIGGER actormesh_retain BEFORE DELETE ON {event_journal}
+          FOR EACH ROW WHEN (actormesh_is_consumed(OLD.{persistenceId}))
+          EXECUTE FUNCTION actormesh_retain_event();
+        FOR writer IN
+          SELECT DISTINCT CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END
+            FROM pg_trigger t JOIN pg_class j ON j.oid = t.tgrelid,
+              aclexplode(coalesce(j.relacl, acldefault('r', j.relowner))) a
+            WHERE t.tgfoid = 'actormesh_capture_events'::regproc
+              AND a.privilege_type IN ('INSERT', 'DELETE')
+        LOOP
+          EXECUTE 'GRANT SELECT, INSERT, UPDATE, DELETE'
+            || ' ON actormesh_consumer, actormesh_pending, actormesh_deferred_deletion TO ' || writer;
+          EXECUTE 'GRANT EXECUTE ON FUNCTION actormesh_partition, actormesh_is_consumed TO ' || writer;
+        END LOOP;
+      END $$\
+      """;
+
   private static final List<String> POSTGRESQL =
       List.of(
           CONSUMER,
@@ -166,15 +212,10 @@ final class ConsumerSchema {
               + " ON actormesh_pending (consumer_id, entity_key) WHERE failed_number > 0",
           DEFERRED_DELETION,
           PARTITION_FUNCTION,
-          CAPTURE_FUNCTION,
+          inCurrentSchema(CAPTURE_FUNCTION),
+          inCurrentSchema(IS_CONSUMED_FUNCTION),
           RETAIN_FUNCTION,
-          "DROP TRIGGER IF EXISTS actormesh_capture ON {event_journal}",
-          "DROP TRIGGER IF EXISTS actormesh_retain ON {event_journal}",
-          "CREATE TRIGGER actormesh_capture AFTER INSERT ON {event_journal}\n"
-              + "  REFERENCING NEW TABLE AS inserted"
-              + " FOR EACH STATEMENT EXECUTE FUNCTION actormesh_capture_events()",
-          "CREATE TRIGGER actormesh_retain BEFORE DELETE ON {event_journal}\n"
-              + "  FOR EACH ROW EXECUTE FUNCTION actormesh_retain_event()");
+          TRIGGERS);
 
   /** The trigger class is named in a string, so that only H2 loads it. */
   private static final List<String> H2 =
@@ -190,6 +231,16 @@ final class ConsumerSchema {
               + "  FOR EACH ROW CALL 'io.actormesh.state.H2JournalTrigger'");
 
   private ConsumerSchema() {}
+
+  /**
+   * Returns a block that runs a statement with {@code @schema} replaced by the current schema. A
+   * {@code SET search_path} clause would have the same effect on a function, but slows every call.
+   */
+  private static String inCurrentSchema(String statement) {
+    return "DO $do$ BEGIN EXECUTE replace($sql$\n"
+        + statement
+        + "\n$sql$, '@schema', quote_ident(current_schema())); END $do$";
+  }
 
   static boolean supports(Database database) {
     return database == Database.POSTGRESQL || database == Database.H2;

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,13 @@ final class ConsumerTables {
         AND upper(trigger_name) IN ('ACTORMESH_CAPTURE', 'ACTORMESH_RETAIN')\
       """;
 
+  private static final String POSTGRESQL_REGISTRY =
+      "SELECT 1 WHERE to_regclass('actormesh_consumer') IS NOT NULL";
+
+  private static final String H2_REGISTRY =
+      "SELECT 1 FROM information_schema.tables"
+          + " WHERE table_schema = current_schema AND upper(table_name) = 'ACTORMESH_CONSUMER'";
+
   /** The lock that serializes creation in H2, whose DDL statements are not transactional. */
   private static final Object H2_LOCK = new Object();
 
@@ -34,6 +42,7 @@ final class ConsumerTables {
   private final SqlTemplate journal;
   private final StateSettings settings;
   private final AtomicInteger attempts = new AtomicInteger();
+  private final AtomicBoolean missingTriggerLogged = new AtomicBoolean();
 
   ConsumerTables(Database database, SqlTemplate journal, StateSettings settings) {
     this.database = database;
@@ -41,11 +50,11 @@ final class ConsumerTables {
     this.settings = settings;
   }
 
-  /** Returns whether the registry exists, without causing an error in PostgreSQL's log. */
+  /** Returns whether the registry exists, without causing an error in the database's log. */
   boolean exist(Connection connection) throws SQLException {
     return database == Database.POSTGRESQL
-        ? Jdbc.exists(connection, "SELECT 1 WHERE to_regclass('actormesh_consumer') IS NOT NULL")
-        : database == Database.H2 && Tables.exists(connection, "actormesh_consumer");
+        ? Jdbc.exists(connection, POSTGRESQL_REGISTRY)
+        : database == Database.H2 && Jdbc.exists(connection, H2_REGISTRY);
   }
 
   /**
@@ -108,14 +117,19 @@ final class ConsumerTables {
     boolean registered =
         Jdbc.exists(connection, "SELECT 1 FROM actormesh_consumer WHERE name > '' LIMIT 1");
     boolean triggers = hasTriggers(connection);
+    boolean alreadyLogged = missingTriggerLogged.getAndSet(registered && !triggers);
     if (registered && !triggers) {
-      throw new IllegalArgumentException(
+      String message =
           "The trigger actormesh_capture or actormesh_retain in "
               + settings
               + " is missing or disabled, so consumers may have missed events. Run "
               + script()
               + ". To deliver the missed events, retire each consumer and register it from the"
-              + " beginning");
+              + " beginning";
+      if (!alreadyLogged) {
+        LOG.error("{}", message);
+      }
+      throw new IllegalArgumentException(message);
     }
     return triggers;
   }
@@ -142,6 +156,15 @@ final class ConsumerTables {
               + encoding);
     }
     Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
+    if (hasTriggers(transaction) && !exist(transaction)) {
+      // Replacing the triggers would silently stop the capture for the other schema's consumers.
+      throw new IllegalArgumentException(
+          "The journal in "
+              + settings
+              + " has the triggers actormesh_capture and actormesh_retain, but their table"
+              + " actormesh_consumer is not in the search path. Connect with the same schema as the"
+              + " other nodes, or drop the triggers if the table has been dropped");
+    }
     // Creating a trigger waits for open writes, and new writes queue behind it, so the wait must be
     // short. Every tenth attempt exceeds deadlock_timeout, after which autovacuum yields its lock.
     int timeoutMillis = attempts.incrementAndGet() % 10 == 0 ? 1500 : 200;

@@ -70,6 +70,9 @@ final class EventDeletion {
     if (needed <= last) {
       // The trigger retains this event and requests the deferred deletion up to it.
       Jdbc.update(transaction, deleteSql, id, last, last);
+      // If the events have been acknowledged in the meantime, the trigger has requested nothing.
+      long stillNeeded = lowestNeeded(transaction, consumers, id);
+      Jdbc.update(transaction, deleteSql, id, needed, Math.min(last, stillNeeded - 1));
     }
   }
 

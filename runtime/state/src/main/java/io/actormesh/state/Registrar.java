@@ -71,6 +71,7 @@ final class Registrar {
     String name = registration.name();
     Optional<Entry> found = ConsumerRegistry.find(connection, name);
     if (found.isEmpty()) {
+      requireDistinctPrefix(connection, registration.source());
       ConsumerRegistry.insert(connection, registration, clock.instant());
       found = ConsumerRegistry.find(connection, name);
     }
@@ -81,6 +82,30 @@ final class Registrar {
     }
     ConsumerRegistry.update(connection, entry.consumer().id(), registration.source());
     return ConsumerRegistry.find(connection, name).orElseThrow(() -> retiredConcurrently(name));
+  }
+
+  /** Throws if the consumers of one service would also receive the events of another. */
+  private static void requireDistinctPrefix(Connection connection, EventSource source)
+      throws SQLException {
+    for (RegisteredConsumer consumer : ConsumerRegistry.all(connection)) {
+      EventSource other = consumer.source();
+      if (!other.service().equals(source.service())
+          && (other.idPrefix().startsWith(source.idPrefix())
+              || source.idPrefix().startsWith(other.idPrefix()))) {
+        throw new IllegalArgumentException(
+            String.format(
+                Locale.ROOT,
+                "The persistence ID prefix '%s' of %s overlaps with the prefix '%s' of %s, so a"
+                    + " consumer would receive the events of both services. Use"
+                    + " PersistenceId.of(type, key) with a different type for each service, or"
+                    + " retire the consumer '%s' if it is obsolete",
+                source.idPrefix(),
+                source.service(),
+                other.idPrefix(),
+                other.service(),
+                consumer.name()));
+      }
+    }
   }
 
   private static void requireCompatible(Entry entry, ConsumerRegistration registration) {

@@ -40,7 +40,7 @@ class ConsumedEntitiesTest {
             .each(
                 (node, index) ->
                     node.host(Diary.CONTRACT, Diary.placement(), key -> new Diary(id(key)))
-                        .host(ARCHIVE, Diary.placement(), key -> new Diary(id("archive-" + key)))
+                        .host(ARCHIVE, Diary.placement(), key -> new Diary(archiveId(key)))
                         .consume(
                             EventConsumer.fromNow("mail", Diary.CONTRACT, Diary.Entry.class),
                             (event, clients) -> handle(event)))
@@ -50,6 +50,11 @@ class ConsumedEntitiesTest {
 
   private static PersistenceId id(String key) {
     return PersistenceId.ofUniqueId(key.equals("odd") ? "odd" : "diary-" + key);
+  }
+
+  /** Returns an ID that has the prefix of the diary for one key, which startup cannot detect. */
+  private static PersistenceId archiveId(String key) {
+    return PersistenceId.ofUniqueId((key.equals("bob") ? "diary-" : "archive-") + key);
   }
 
   private static CompletionStage<?> handle(Event<Diary.Entry> event) {
@@ -96,7 +101,7 @@ class ConsumedEntitiesTest {
   }
 
   @Test
-  void prefixThatTwoServicesShareIsReported() {
+  void overlapThatDependsOnTheKeyIsReported() {
     try (LogLines log = new LogLines()) {
       assertThat(append(ARCHIVE, "bob", "one")).isEqualTo(1);
 

@@ -127,6 +127,18 @@ class ConsumerDeclarationsTest {
   }
 
   @Test
+  void serviceWithThePrefixOfTheSourceIsRejected() {
+    assertStartFails(
+            "",
+            node -> {
+              Blog.host(node);
+              node.host(Blog.contract("diary"), Blog.placement(), key -> new Blog("blog", key));
+              consume(node, "mail", Blog.CONTRACT, Blog.Entry.class);
+            })
+        .hasMessageContainingAll("'mail'", "'blog|' of blog overlaps", "of diary");
+  }
+
+  @Test
   void consumerIsExcludedTogetherWithItsSource() {
     try (MeshCluster mesh =
         MeshCluster.builder()

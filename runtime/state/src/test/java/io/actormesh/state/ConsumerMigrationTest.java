@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +140,18 @@ class ConsumerMigrationTest {
       // This session's search path lacks the schema, and the trigger must still find its tables.
       server.execute("delete from \"Shop\".\"Events\"");
       assertThat(server.count("mesh.actormesh_deferred_deletion")).isEqualTo(1);
+      server.execute(
+          """
+          insert into "Shop"."Events" ("Entity", "number", writer, write_timestamp,
+              adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
+            values ('cart|b', 1, 'other', 1, '', 20, '', '')
+          """);
+      assertThat(server.count("mesh.actormesh_pending")).isEqualTo(2);
+
+      try (ConsumerFixture otherSchema = new ConsumerFixture(server.url(), true, CUSTOM_NAMES)) {
+        assertThatThrownBy(() -> otherSchema.register("audit", CARTS, false))
+            .hasMessageContaining("not in the search path");
+      }
     }
   }
 
@@ -178,6 +193,57 @@ class ConsumerMigrationTest {
       held.commit();
 
       assertThat(db.keys(db.register(registration))).containsExactlyInAnyOrder("slow", "fast");
+    }
+  }
+
+  @Test
+  @Tag("extended")
+  void triggersAreCreatedOnceByTheOwnerAndOtherRolesKeepWriting() throws Exception {
+    String triggers = "select oid from pg_trigger where not tgisinternal order by oid";
+    try (PostgresServer server = PostgresServer.start();
+        ConsumerFixture db = new ConsumerFixture(server.url());
+        Connection app = Sql.connect(server.url())) {
+      Sql.execute(server.url(), PrintTables.script("postgresql", "idempotency-keys"));
+      server.execute(
+          """
+          create role app;
+          grant create on schema public to app;
+          grant select, insert, update, delete on all tables in schema public to app;
+          grant usage on all sequences in schema public to app
+          """);
+      Jdbc.execute(app, "set role app");
+      db.persist(CARTS, "a", "one");
+      assertThat(db.store().cleanUp()).isFalse();
+      StateSettings settings = new StateSettings(server.url(), "app", "", folder, 1, true);
+      SqlTemplate journal = ConsumerSchema.journal(db.kit.system().settings().config());
+      ConsumerTables tables = new ConsumerTables(Database.POSTGRESQL, journal, settings);
+      assertThatThrownBy(() -> tables.ensure(app))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContainingAll("As the owner of the journal table", "PrintTables");
+      assertThat(Jdbc.strings(app, triggers)).isEmpty();
+
+      RegisteredConsumer consumer = db.register("mail", CARTS, false);
+      List<String> created = Jdbc.strings(app, triggers);
+      tables.ensure(app);
+      db.register("audit", CARTS, false);
+      assertThat(Jdbc.strings(app, triggers)).hasSize(2).isEqualTo(created);
+
+      ConsumerFixture.insert(app, ConsumerFixture.newSource(), "b", 1);
+      ConsumerFixture.insert(app, CARTS, "b", 1);
+      Jdbc.execute(app, "delete from event_journal");
+      assertThat(db.payloads(consumer, "b")).containsExactly("e1");
+    }
+  }
+
+  @Test
+  void pollingAnH2DatabaseWithoutConsumersLogsNoErrors() {
+    try (ConsumerFixture db =
+        new ConsumerFixture(
+            "jdbc:h2:file:" + folder.resolve("state") + ";CASE_INSENSITIVE_IDENTIFIERS=TRUE")) {
+      File trace = folder.resolve("state.trace.db").toFile();
+      long before = trace.length();
+      assertThat(db.store().consumers()).isEmpty();
+      assertThat(trace.length()).isEqualTo(before);
     }
   }
 }

@@ -137,6 +137,18 @@ abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
   }
 
   @Test
+  void prefixThatOverlapsWithAnotherConsumedServiceIsRejected() {
+    fromNow();
+    for (String prefix : List.of(source.idPrefix(), source.idPrefix() + "x|", source.service())) {
+      EventSource other = new EventSource("other", prefix, 8);
+      assertThatThrownBy(() -> store.register(new ConsumerRegistration(name + "-2", other, false)))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("overlaps");
+    }
+    assertThat(store.find(name + "-2")).isEmpty();
+  }
+
+  @Test
   void retiredConsumerLeavesNoRows() throws Exception {
     RegisteredConsumer retired = fromNow();
     db.persist(source, "a", "one");

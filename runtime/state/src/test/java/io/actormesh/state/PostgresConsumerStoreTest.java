@@ -1,10 +1,14 @@
 package io.actormesh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.state.EventSource;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +60,26 @@ class PostgresConsumerStoreTest {
             .containsExactly(Integer.toString(HeldPartitions.partitionOf(key, partitions)));
       }
     }
+  }
+
+  @Test
+  void acknowledgementSurvivesAConcurrentRetry() throws Exception {
+    EventSource source = ConsumerFixture.newSource();
+    RegisteredConsumer consumer = fixture.register("retried", source, false);
+    fixture.persist(source, "a", "one");
+    var handled = ConsumerFixture.acknowledgement(fixture.pending(consumer, "a"));
+    try (Connection retry = fixture.begin()) {
+      String update = "update actormesh_pending set next_attempt = 0 where consumer_id = ?";
+      Jdbc.update(retry, update, consumer.id());
+      var stored = CompletableFuture.runAsync(() -> fixture.store().acknowledge(consumer, handled));
+      await()
+          .atMost(60, TimeUnit.SECONDS)
+          .until(() -> server.count("pg_locks where not granted") > 0);
+      retry.commit();
+      stored.get(60, TimeUnit.SECONDS);
+    }
+
+    assertThat(fixture.keys(consumer)).isEmpty();
   }
 
   @Nested

@@ -25,7 +25,7 @@ import org.apache.pekko.actor.typed.Behavior;
  */
 record ConsumedService(
     EventSource source, LocalSource local, ConsumerStore store, List<Class<?>> eventTypes) {
-  private static final Set<String> MESH_JOURNALS = Set.of("", "jdbc-journal");
+  static final Set<String> MESH_JOURNALS = Set.of("", "jdbc-journal");
   private static final String JOURNAL_ADAPTERS = "jdbc-journal.event-adapters";
 
   /**

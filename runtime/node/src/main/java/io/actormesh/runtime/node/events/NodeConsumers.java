@@ -49,6 +49,7 @@ public final class NodeConsumers implements Consumers {
   private final DeliveryEnvironment environment;
   private final Executor blocking;
   private final ConsumerSources sources;
+  private final PrefixOverlap overlap;
   private final Map<String, LocalConsumer> consumers = new ConcurrentSkipListMap<>();
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
@@ -74,6 +75,7 @@ public final class NodeConsumers implements Consumers {
     this.environment = environment;
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.sources = new ConsumerSources(plan.hostings());
+    this.overlap = new PrefixOverlap(system, clients, plan.hostings());
     this.watch = new ConsumerWatch(consumers, sources::hasStarted);
     this.operations = new ConsumerOperations(() -> store, registry::snapshot);
     for (DeclaredConsumer each : plan.consumers()) {
@@ -102,7 +104,8 @@ public final class NodeConsumers implements Consumers {
         service,
         () ->
             ConsumedService.inspect(
-                system, hosting, clients.forService(service), ownership, database.get()));
+                    system, hosting, clients.forService(service), ownership, database.get())
+                .thenCompose(overlap::check));
     List<LocalConsumer> waiting =
         starting.keySet().stream().filter(it -> it.settings().service().equals(service)).toList();
     return CompletableFuture.allOf(
