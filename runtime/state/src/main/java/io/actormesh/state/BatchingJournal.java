@@ -148,10 +148,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   /** Attaches the rows of all extensions to the first event of a write. */
   private void addExtraRows(List<Insert> rows) {
-    List<JournalRow> events = rows.stream().map(Insert::row).toList();
     List<ExtraRow> extraRows = new ArrayList<>();
     for (WriteExtension extension : extensions) {
-      extraRows.addAll(extension.extraRows(context().sender(), events));
+      extraRows.addAll(extension.extraRows(context().sender()));
     }
     if (!extraRows.isEmpty()) {
       rows.set(0, new Insert(rows.get(0).row(), rows.get(0).expectedHighest(), extraRows));

@@ -103,8 +103,7 @@ final class IdempotencySql {
 
   String find() {
     // The LIMIT makes PostgreSQL use the primary key for each ID, even if it planned the query
-    // while
-    // the table was empty.
+    // while the table was empty.
     return postgresql
         ? SqlTemplate.expandArrays(
             "SELECT t.* FROM unnest([varchar], [bytea]) AS e(id, hash) CROSS JOIN LATERAL ("

@@ -45,7 +45,7 @@ final class IdempotencyWrites implements WriteExtension, Extension {
   }
 
   @Override
-  public List<ExtraRow> extraRows(ActorRef actor, List<JournalRow> events) {
+  public List<ExtraRow> extraRows(ActorRef actor) {
     Supplier<List<Write>> source = sources.isEmpty() ? null : sources.get(actor);
     return source == null
         ? List.of()

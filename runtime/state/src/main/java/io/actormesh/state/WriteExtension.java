@@ -19,9 +19,8 @@ interface WriteExtension {
    * must be fast and must not block.
    *
    * @param actor the writing actor
-   * @param events the events of the write; never empty
    */
-  List<ExtraRow> extraRows(ActorRef actor, List<JournalRow> events);
+  List<ExtraRow> extraRows(ActorRef actor);
 
   /**
    * Deletes the rows of an entity in the transaction that erases it, and returns their number. This

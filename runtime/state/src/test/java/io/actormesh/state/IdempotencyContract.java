@@ -276,6 +276,52 @@ abstract class IdempotencyContract {
     assertThat(get(add(keyed("k"), id, 5, Style.THROW_ONCE))).isEqualTo(5);
   }
 
+  @Test
+  void callWhoseLaterMessageFailsCanBeRepeatedAfterTheRestart() {
+    Purse.gate(id).complete(Done.done());
+    assertThat(failure(add(keyed("k"), id, 5, Style.RESTART_LATER_ONCE)).code())
+        .isEqualTo(FailureCode.SERVICE_FAILED);
+
+    assertThat(get(add(keyed("k"), id, 5, Style.RESTART_LATER_ONCE))).isEqualTo(5);
+  }
+
+  @Test
+  void callThatOutlivesTheFailureOfAnotherCommandIsNotRunAgain() {
+    CompletionStage<Long> first = add(keyed("k"), id, 5, Style.PERSIST_LATER);
+    CompletionStage<Long> other = add(remote(), id, 0, Style.RESTART_TWICE);
+    assertThat(List.of(first, other))
+        .map(call -> failure(call).code())
+        .containsOnly(FailureCode.SERVICE_FAILED);
+
+    ServiceClient<Purse.Command> impatient = keyed("k").withDeadline(Duration.ofSeconds(10));
+    assertThat(failure(add(impatient, id, 5, Style.PERSIST_LATER)).code())
+        .isEqualTo(FailureCode.IDEMPOTENCY_KEY_IN_USE);
+    Purse.gate(id).complete(Done.done());
+
+    await()
+        .atMost(30, SECONDS)
+        .ignoreExceptions()
+        .until(() -> get(add(keyed("k"), id, 5, Style.PERSIST_LATER)) == 5);
+    assertThat(balance()).isEqualTo(5);
+  }
+
+  @Test
+  void keyOutlivesTheDeadlineOfItsCallEvenIfTheRetentionIsShorter() throws SQLException {
+    get(keyed("k").<Done>ask(replyTo -> new Purse.Tip(id, replyTo)));
+
+    assertThat(Sql.count(url, keys() + " and expires > current_timestamp + interval '2' second"))
+        .isOne();
+  }
+
+  @Test
+  void storedErrorIsNeverReportedAsACallThatTookEffect() throws SQLException {
+    get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo)));
+    Sql.execute(url, "update " + keys().replace(" where ", " set status = 3 where "));
+
+    assertThat(failure(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo))).code())
+        .isEqualTo(FailureCode.IDEMPOTENCY_KEY_IN_USE);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"REPLY_LATER", "PERSIST_LATER"})
   void repeatWaitsForTheFirstCall(Style style) {
@@ -478,11 +524,12 @@ abstract class IdempotencyContract {
 
   @Test
   void expiredKeyRunsAgainAndExpiredKeysAreDeleted() throws SQLException {
+    ServiceClient<Purse.Command> impatient = keyed("k").withDeadline(Duration.ofSeconds(1));
     await()
         .atMost(30, SECONDS)
         .until(
             () ->
-                get(keyed("k").<Done>ask(replyTo -> new Purse.Tip(id, replyTo))) != null
+                Stages.succeeds(impatient.<Done>ask(replyTo -> new Purse.Tip(id, replyTo)))
                     && balance() == 2);
     get(add(keyed("kept"), id, 1, Style.PLAIN));
     String manyRows =

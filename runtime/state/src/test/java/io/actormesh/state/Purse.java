@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
@@ -68,6 +69,10 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
     PERSIST_TWICE,
     STASH,
     THROW_ONCE,
+    /** Like {@link #PERSIST_LATER}, but the later message of the first run causes a restart. */
+    RESTART_LATER_ONCE,
+    /** Causes a restart, and another one through a message that is stashed during the recovery. */
+    RESTART_TWICE,
     /** Starts 50 internal messages that each persist an event of zero cents. */
     WITH_TICKS
   }
@@ -85,7 +90,8 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
   }
 
   static Behavior<Command> create(String id) {
-    return Behaviors.setup(context -> new Purse(id, context));
+    return Behaviors.supervise(Behaviors.<Command>setup(context -> new Purse(id, context)))
+        .onFailure(ArithmeticException.class, SupervisorStrategy.restart());
   }
 
   static KeyedPlacement placement() {
@@ -116,7 +122,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Add.class, this::onAdd)
-        .onCommand(Continue.class, next -> persistAndReply(next.add()))
+        .onCommand(Continue.class, next -> onContinue(next.add()))
         .onCommand(Tick.class, this::onTick)
         .onCommand(
             Tip.class,
@@ -148,13 +154,17 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
           Effect().persist(added).thenStop().thenReply(add.replyTo(), StatusReply::success);
       case REPLY_LATER ->
           Effect().persist(added).thenRun((Long balance) -> replyLater(add, balance));
-      case PERSIST_LATER -> {
+      case PERSIST_LATER, RESTART_LATER_ONCE -> {
         context.pipeToSelf(gate(id), (done, failure) -> new Continue(add));
         yield Effect().none();
       }
       case PERSIST_TWICE ->
           Effect().persist(added).thenRun(() -> context.getSelf().tell(new Continue(add)));
       case STASH -> opened ? persistAndReply(add) : Effect().stash();
+      case RESTART_TWICE -> {
+        context.getSelf().tell(new Continue(add));
+        throw new ArithmeticException("The command fails");
+      }
       case THROW_ONCE -> {
         if (run == 1) {
           throw new IllegalStateException("The first run fails");
@@ -166,6 +176,14 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
         yield persistAndReply(add);
       }
     };
+  }
+
+  private Effect<Added, Long> onContinue(Add add) {
+    if (add.style() == Style.RESTART_TWICE
+        || (add.style() == Style.RESTART_LATER_ONCE && runs(id).get() == 1)) {
+      throw new ArithmeticException("The later message fails");
+    }
+    return persistAndReply(add);
   }
 
   private void replyLater(Add add, long balance) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.contract.Shape;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,6 +16,8 @@ import java.util.Queue;
 import java.util.UUID;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The source of the idempotency keys for the calls that a handler makes during one delivery of an
@@ -23,14 +26,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Calls to deduplicated operations are numbered in the order in which they are made, separately
  * for each operation and entity. A call's key consists of the scope's {@link #id} and that number,
- * so a redelivery produces the same keys. Other calls, and calls with an explicit key, are not
- * affected. If the first reply to a call was lost in a crash, the call succeeds with {@code Done}
- * or null, so the delivery needs no special handling of that case.
+ * so a redelivery produces the same keys. A call with an explicit key keeps it. If the first reply
+ * to any call was lost in a crash, the call succeeds with {@code Done} or null, because a failure
+ * would park the event although the call has taken effect.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class IdempotencyScope {
+
+  private static final Logger LOG = LoggerFactory.getLogger(IdempotencyScope.class);
 
   private record Target(String operation, String entityKey) {}
 
@@ -81,6 +86,21 @@ public final class IdempotencyScope {
     }
     throw new IllegalArgumentException(
         "client: " + client.getClass().getName() + " (expected: a client of a mesh node)");
+  }
+
+  /**
+   * Returns the result of a call whose first reply was lost: the only possible reply, such as
+   * {@code Done}, or else null, which no service can send.
+   */
+  static @Nullable Object substituteReply(Call<?> call) {
+    if (call.target.operation().reply().orElse(null) instanceof Shape.Nothing nothing) {
+      return nothing.instance();
+    }
+    LOG.warn(
+        "A call to {} completes with null: it took effect in an earlier attempt, but its reply"
+            + " was lost (MESH-REPLY-LOST). A handler that uses the reply must handle null.",
+        call.target.path());
+    return null;
   }
 
   /** Records the position of a new call. */

@@ -10,7 +10,6 @@ import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
@@ -276,7 +275,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
       }
     } else if (defaults.scope() != null && isReplyLost(failure)) {
       // The call has taken effect, and no redelivery of the event could obtain the reply.
-      Object substitute = substituteReply(call.target.operation());
+      Object substitute = IdempotencyScope.substituteReply(call);
       future.complete(asStatus ? StatusReply.success(substitute) : substitute);
     } else if (asStatus && failure instanceof Rejected rejected) {
       future.complete(StatusReply.error(rejected.detail().message()));
@@ -287,13 +286,6 @@ final class RoutedClient<C> implements ServiceClient<C> {
 
   private static boolean isReplyLost(@Nullable MeshFailure failure) {
     return failure != null && failure.code() == FailureCode.REPLY_LOST;
-  }
-
-  /** Returns the only possible reply of an operation, such as {@code Done}, or else null. */
-  private static @Nullable Object substituteReply(Operation<?> operation) {
-    return operation.reply().orElse(null) instanceof Shape.Nothing nothing
-        ? nothing.instance()
-        : null;
   }
 
   /**

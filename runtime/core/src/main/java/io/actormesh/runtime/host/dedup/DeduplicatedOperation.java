@@ -26,6 +26,9 @@ final class DeduplicatedOperation {
   /** The time for which a key that serves only the retries of one call outlives its deadline. */
   private static final Duration RETRY_MARGIN = Duration.ofMinutes(1);
 
+  /** The minimum time for which any other key outlives the deadline of its first call. */
+  private static final Duration MIN_MARGIN = Duration.ofSeconds(5);
+
   /**
    * The minimum retention of a consumer's key. Each redelivery restarts it, so it only has to cover
    * the time for which a consumer delivers nothing.
@@ -83,12 +86,16 @@ final class DeduplicatedOperation {
   }
 
   private Duration retention(HostedCall<?> call, String key, long nowNanos) {
+    long timeLeftNanos = Math.max(0, call.timeLeftNanos(nowNanos));
     if (IdempotencyKeys.isForCall(key)) {
-      return RETRY_MARGIN.plusNanos(Math.max(0, call.timeLeftNanos(nowNanos)));
+      return RETRY_MARGIN.plusNanos(timeLeftNanos);
     }
-    boolean extended =
-        IdempotencyKeys.isForDelivery(key) && retention.compareTo(MIN_DELIVERY_RETENTION) < 0;
-    return extended ? MIN_DELIVERY_RETENTION : retention;
+    // The mesh retries a call until its deadline, even if the declared retention is shorter.
+    Duration minimum =
+        IdempotencyKeys.isForDelivery(key)
+            ? MIN_DELIVERY_RETENTION
+            : MIN_MARGIN.plusNanos(timeLeftNanos);
+    return retention.compareTo(minimum) < 0 ? minimum : retention;
   }
 
   /**

@@ -29,8 +29,11 @@ import org.apache.pekko.actor.ActorRef;
  */
 public final class EntityCalls {
 
-  /** The maximum number of calls that are remembered although their callers have given up. */
-  private static final int MAX_ABANDONED = 1024;
+  /**
+   * The number of abandoned calls at which the entity accepts no new keys. Such a call may be in
+   * the behavior's stash, so forgetting it would let its repeat take effect a second time.
+   */
+  static final int MAX_ABANDONED = 1024;
 
   /** The time for which the journal can still receive the last write of a stopped actor. */
   private static final Duration LAST_WRITE_TIMEOUT = Duration.ofMinutes(10);
@@ -47,6 +50,9 @@ public final class EntityCalls {
 
   /** Whether a write may still be in the journal's mailbox. */
   private boolean writing;
+
+  /** The number of abandoned calls that the last {@link #prune} had to keep. */
+  private int abandoned;
 
   EntityCalls(ActorRef actor, IdempotencyStore store, BiConsumer<Duration, Runnable> timer) {
     this.actor = actor;
@@ -89,15 +95,22 @@ public final class EntityCalls {
 
   /** Forgets the calls that no later write can affect. The behavior must be idle. */
   public void prune(long nowNanos) {
-    List<FirstCall> calls = snapshot();
-    int abandoned = 0;
-    for (int i = calls.size() - 1; i >= 0; i--) {
-      FirstCall call = calls.get(i);
-      if (call.isAbandoned() && (++abandoned > MAX_ABANDONED || call.canForget(nowNanos))) {
+    abandoned = 0;
+    for (FirstCall call : snapshot()) {
+      if (!call.isAbandoned()) {
+        continue;
+      }
+      if (call.canForget(nowNanos)) {
         call.forget();
         remove(call);
+      } else {
+        abandoned++;
       }
     }
+  }
+
+  boolean isFull() {
+    return abandoned >= MAX_ABANDONED;
   }
 
   /** Forgets all calls, except that a write in the journal's mailbox still gets their keys. */

@@ -41,6 +41,11 @@ final class FirstCall implements ReplyGuard {
 
   private @Nullable HeldReply reply;
   private boolean storing;
+
+  /** Whether the behavior has handled the call without a write or a reply. */
+  private boolean deferred;
+
+  /** Whether the call's own message or write has failed, so that a repeat may run. */
   private boolean failed;
 
   /** Whether repeats no longer wait for this call, and must look up the key instead. */
@@ -70,8 +75,10 @@ final class FirstCall implements ReplyGuard {
   void endHandling(boolean behaviorFailed) {
     synchronized (this) {
       if (handling && behaviorFailed) {
+        failed = true;
         reply = null;
       }
+      deferred |= handling && reply == null;
       handling = false;
     }
     storeIfReady();
@@ -103,6 +110,7 @@ final class FirstCall implements ReplyGuard {
       if (success) {
         committed = status;
       } else {
+        failed |= status == Status.APPLIED;
         reply = null;
       }
     }
@@ -131,16 +139,16 @@ final class FirstCall implements ReplyGuard {
 
   private void storeIfReady() {
     HeldReply held;
-    boolean hasEntry;
+    Status status;
     synchronized (this) {
       if (reply == null || handling || writing || storing) {
         return;
       }
       storing = true;
       held = reply;
-      hasEntry = committed != null;
+      status = committed;
     }
-    held.storeAndSend(hasEntry, this::onStored);
+    held.storeAndSend(status, this::onStored);
   }
 
   /** Answers the repeats. {@code outcome} is null if the call has left no trace. */
@@ -161,11 +169,22 @@ final class FirstCall implements ReplyGuard {
       if (storing) {
         return !requireNonNull(reply).isSuperseded();
       }
+      if (mayResume() && refusal.reason() != RefusalReason.UNHANDLED) {
+        return false;
+      }
       failed = true;
       reply = null;
     }
     release().forEach(repeat -> repeat.call().fail(refusal, Limiter.Outcome.IGNORED));
     return false;
+  }
+
+  /**
+   * Returns whether the call can still take effect although its caller receives a failure. When
+   * another message has failed, a stash or a pending {@code pipeToSelf} can outlive the restart.
+   */
+  private synchronized boolean mayResume() {
+    return deferred && !failed && !handling && reply == null && committed == null;
   }
 
   /** Takes over a repeat. Returns false if the repeat has to look up the key instead. */

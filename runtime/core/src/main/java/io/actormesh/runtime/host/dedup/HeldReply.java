@@ -62,13 +62,17 @@ final class HeldReply {
   /**
    * Stores the reply and completes the call. The caller gets the reply even if it cannot be stored.
    *
-   * @param hasEntry whether the key has committed with events
+   * @param committed the status with which the key has committed with events, or null
    * @param onStored receives the outcome for waiting repeats before the call completes, or null if
    *     there is neither a reply nor an entry
    */
-  void storeAndSend(boolean hasEntry, Consumer<@Nullable KeyEntry> onStored) {
+  void storeAndSend(@Nullable Status committed, Consumer<@Nullable KeyEntry> onStored) {
+    KeyEntry outcome =
+        entry == null && committed != null
+            ? request.entry().with(committed, request.entry().reply())
+            : entry;
     var unused =
-        store(hasEntry)
+        store(committed != null)
             .whenComplete(
                 (other, failure) -> {
                   if (failure != null) {
@@ -80,7 +84,7 @@ final class HeldReply {
                     request.answerFrom(other.get());
                     return;
                   }
-                  onStored.accept(entry == null && hasEntry ? request.entry() : entry);
+                  onStored.accept(outcome);
                   send();
                 });
   }

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
+import io.actormesh.throttle.Limiter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -107,12 +109,25 @@ public final class IncomingCall {
     var unused = lookup.whenComplete((found, failure) -> onCompleted.run());
   }
 
-  /** Registers the call as the first one with its key. The behavior must receive it next. */
-  public void begin(EntityCalls entity) {
+  /**
+   * Registers the call as the first one with its key. The behavior must receive it next, unless
+   * this method has failed the call and returns false.
+   */
+  public boolean begin(EntityCalls entity) {
+    if (entity.isFull()) {
+      String detail =
+          "the entity has neither replied nor persisted events for "
+              + EntityCalls.MAX_ABANDONED
+              + " deduplicated calls that have timed out; the call did not run. Make the entity"
+              + " reply to every command, or passivate it";
+      request.call().fail(Refusal.of(RefusalReason.QUEUE_FULL, detail), Limiter.Outcome.IGNORED);
+      return false;
+    }
     FirstCall first = new FirstCall(service, entity, request);
     request.operation().counters().record(Result.EXECUTED);
     request.call().setGuard(first);
     service.inProgress().put(request.entry().id(), first);
     entity.handle(first);
+    return true;
   }
 }

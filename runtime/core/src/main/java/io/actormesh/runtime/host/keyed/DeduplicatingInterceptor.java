@@ -62,10 +62,7 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
       incoming = identify(delivery);
     }
     if (incoming == null || incoming.answerIfRepeat()) {
-      // The call may wait for the reply of the first call, so it must not be redelivered.
-      delivery.markStarted();
-      delivery.onHandlerReturned();
-      return Behaviors.same();
+      return skip(delivery);
     }
     ActorRef<Object> self = context.asJava().getSelf().unsafeUpcast();
     if (incoming.needsLookup()) {
@@ -78,8 +75,15 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
     if (calls == null) {
       calls = deduplication.newEntity(Adapter.toClassic(self));
     }
-    incoming.begin(calls);
-    return super.start(delivery, context, target);
+    return incoming.begin(calls) ? super.start(delivery, context, target) : skip(delivery);
+  }
+
+  /** Ends the delivery of a call that the behavior does not receive. */
+  private Behavior<C> skip(Delivery<C> delivery) {
+    // The call may wait for the reply of the first call, so it must not be redelivered.
+    delivery.markStarted();
+    delivery.onHandlerReturned();
+    return Behaviors.same();
   }
 
   /** Returns the identity of a call, or fails the call and returns null. */
