@@ -42,6 +42,8 @@ class ConsumerDeclarationsTest {
 
     assertThatThrownBy(() -> EventConsumer.fromNow("Order Mail", Blog.CONTRACT, Blog.Entry.class))
         .hasMessageContaining("name: 'Order Mail'");
+    assertThatThrownBy(() -> EventConsumer.fromNow("-mail", Blog.CONTRACT, Blog.Entry.class))
+        .hasMessageContaining("starting with a letter or digit");
     assertThatThrownBy(() -> valid.withConcurrency(0)).hasMessageContaining("concurrency: 0");
     assertThatThrownBy(() -> valid.withTimeout(Duration.ZERO)).hasMessageContaining("timeout");
   }

@@ -9,8 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The settings with which the events of a service are delivered to an {@link EventProcessor}.
  *
- * @param name the name of the consumer. Only built-in consumers, such as those of views and topics,
- *     may have a name that contains {@code :}, {@code /}, {@code @} or an uppercase letter
+ * @param name the name of the consumer. Only the name of a view's consumer contains {@code :}
  * @param service the keyed service whose events are delivered
  * @param fromBeginning whether the first registration includes the events that are already stored
  * @param concurrency the maximum number of keys in flight on one node
@@ -28,7 +27,9 @@ public record ConsumerSettings(
     Duration timeout,
     int maxBatch,
     Optional<DerivedTable> derivedTable) {
-  private static final Pattern NAME = Pattern.compile("[a-z0-9._-]{1,100}");
+  /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
+
   private static final int DEFAULT_CONCURRENCY = 64;
   private static final int MAX_CONCURRENCY = 1024;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -50,7 +51,10 @@ public record ConsumerSettings(
   static ConsumerSettings of(String name, String service, boolean fromBeginning) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "name: '" + name + "' (expected: 1 to 100 characters from a-z, 0-9, '-', '_' and '.')");
+          "name: '"
+              + name
+              + "' (expected: 1 to 100 characters from a-z, 0-9, '-', '_' and '.',"
+              + " starting with a letter or digit)");
     }
     return builtIn(name, service, fromBeginning);
   }

@@ -15,8 +15,9 @@ import org.jetbrains.annotations.ApiStatus;
  * backoff, and only the later events of the same key wait for it.
  *
  * <p>The name identifies the consumer in the database. It has 1 to 100 characters from {@code a-z},
- * {@code 0-9}, {@code -}, {@code _} and {@code .}, and is unique in the mesh. The starting point
- * applies only when the name is first registered; afterward, the consumer resumes where it stopped.
+ * {@code 0-9}, {@code -}, {@code _} and {@code .}, starts with a letter or digit, and is unique in
+ * the mesh. The starting point applies only when the name is first registered; afterward, the
+ * consumer resumes where it stopped.
  *
  * @param <E> the type of the events that the handler receives. Events of other types are
  *     acknowledged without calling the handler
