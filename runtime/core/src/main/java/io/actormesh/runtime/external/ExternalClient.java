@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.DisabledClients;
 import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.ExternalRequest;
 import io.actormesh.runtime.failure.DeadlineExceeded;
@@ -55,6 +56,7 @@ public final class ExternalClient {
   private final ExternalCalls calls;
   private final @Nullable String owner;
   private final @Nullable CallContext parent;
+  private final boolean disabled;
   private final Executor callbacks;
   private final ActorSystem<?> system;
 
@@ -64,7 +66,7 @@ public final class ExternalClient {
       @Nullable String owner,
       Executor callbacks,
       ActorSystem<?> system) {
-    this(settings, calls, owner, null, callbacks, system);
+    this(settings, calls, owner, null, false, callbacks, system);
   }
 
   private ExternalClient(
@@ -72,9 +74,11 @@ public final class ExternalClient {
       ExternalCalls calls,
       @Nullable String owner,
       @Nullable CallContext parent,
+      boolean disabled,
       Executor callbacks,
       ActorSystem<?> system) {
     this.parent = parent;
+    this.disabled = disabled;
     this.system = system;
     this.settings = settings;
     this.calls = calls;
@@ -121,6 +125,9 @@ public final class ExternalClient {
   @ApiStatus.Internal
   public CompletableFuture<UpstreamResponse> exchange(
       ExternalRequest request, CallOptions options) {
+    if (disabled) {
+      return DisabledClients.failedCall();
+    }
     if (parent == null) {
       return calls.send(request, options, owner);
     }
@@ -139,7 +146,17 @@ public final class ExternalClient {
    */
   @ApiStatus.Internal
   public ExternalClient withParent(CallContext context) {
-    return new ExternalClient(settings, calls, owner, context, callbacks, system);
+    return new ExternalClient(settings, calls, owner, context, disabled, callbacks, system);
+  }
+
+  /**
+   * Returns a client whose requests fail without being sent.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ExternalClient disabled() {
+    return new ExternalClient(settings, calls, owner, parent, true, callbacks, system);
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,11 @@ public record NodeClients(
   public ServiceClients forDelivery(CallContext parent, IdempotencyScope scope) {
     return new ServiceScopedClients(
         this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, scope));
+  }
+
+  /** Returns clients without side effects, for a behavior that is started only to inspect it. */
+  public ServiceClients forProbe(String service, ActorSystem<?> system) {
+    return new ProbeClients(forService(service), system.ignoreRef());
   }
 
   private record Delivery(CallContext parent, IdempotencyScope scope) {}

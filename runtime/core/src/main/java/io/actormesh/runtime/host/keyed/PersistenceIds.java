@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host.keyed;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import java.util.List;
 import java.util.Locale;
@@ -10,10 +12,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the persistence ID of a behavior. The ID is chosen by the application, so the mesh
@@ -40,22 +44,12 @@ public final class PersistenceIds {
    * Starts a service's behavior for two sample keys.
    *
    * @return a stage that fails with an {@link IllegalArgumentException} if the behavior is not
-   *     persistent, or if its persistence ID is not a constant prefix followed by the key
+   *     persistent, if it rejects the sample keys, or if its persistence ID is not a constant
+   *     prefix followed by the key
    */
   public static <C> CompletionStage<Sample> sample(
       ActorSystem<?> system, String service, Function<String, Behavior<C>> factory) {
-    Function<List<String>, CompletionStage<List<Optional<PersistenceSetup>>>> probe =
-        keys ->
-            setup(system, () -> factory.apply(keys.get(0)))
-                .thenCombine(setup(system, () -> factory.apply(keys.get(1))), List::of);
-    return probe
-        .apply(NUMERIC_KEYS)
-        .handle(
-            (setups, rejected) ->
-                rejected == null
-                    ? CompletableFuture.completedFuture(toSample(service, NUMERIC_KEYS, setups))
-                    : probe.apply(UUID_KEYS).thenApply(all -> toSample(service, UUID_KEYS, all)))
-        .thenCompose(sample -> sample);
+    return probe(system, factory).thenApply(probe -> toSample(service, probe));
   }
 
   /**
@@ -66,18 +60,72 @@ public final class PersistenceIds {
       ActorSystem<?> system,
       Function<String, Behavior<C>> factory,
       Predicate<PersistenceSetup> test) {
-    return setup(system, () -> factory.apply(NUMERIC_KEYS.get(0)))
-        .exceptionallyCompose(rejected -> setup(system, () -> factory.apply(UUID_KEYS.get(0))))
-        .handle((setup, rejected) -> rejected != null || setup.filter(test).isPresent());
+    return probe(system, factory)
+        .thenApply(probe -> probe.failure() != null || probe.setups().stream().anyMatch(test));
   }
 
-  private static Sample toSample(
-      String service, List<String> keys, List<Optional<PersistenceSetup>> probed) {
-    List<PersistenceSetup> setups = probed.stream().flatMap(Optional::stream).toList();
-    if (setups.size() < keys.size()) {
+  /**
+   * The outcome for one pair of keys.
+   *
+   * @param setups the configurations of the behaviors that started as persistent behaviors
+   */
+  private record Probe(
+      List<String> keys, List<PersistenceSetup> setups, @Nullable Throwable failure) {
+    boolean succeeded() {
+      return setups.size() == keys.size();
+    }
+  }
+
+  /**
+   * Tries numbers and then UUIDs. A rejected key does not always cause an exception, because a
+   * backoff supervisor catches it.
+   */
+  private static <C> CompletionStage<Probe> probe(
+      ActorSystem<?> system, Function<String, Behavior<C>> factory) {
+    return probe(system, factory, NUMERIC_KEYS)
+        .thenCompose(
+            numbers ->
+                numbers.succeeded()
+                    ? CompletableFuture.completedFuture(numbers)
+                    : probe(system, factory, UUID_KEYS)
+                        .thenApply(
+                            uuids ->
+                                uuids.succeeded() || numbers.failure() != null ? uuids : numbers));
+  }
+
+  private static <C> CompletionStage<Probe> probe(
+      ActorSystem<?> system, Function<String, Behavior<C>> factory, List<String> keys) {
+    return setup(system, () -> factory.apply(keys.get(0)))
+        .thenCombine(
+            setup(system, () -> factory.apply(keys.get(1))),
+            (first, second) -> Stream.concat(first.stream(), second.stream()).toList())
+        .handle(
+            (setups, failure) ->
+                failure == null
+                    ? new Probe(keys, setups, null)
+                    : new Probe(keys, List.of(), requireNonNullElse(failure.getCause(), failure)));
+  }
+
+  private static Sample toSample(String service, Probe probe) {
+    if (probe.failure() != null) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "Failed to start the behavior of %s for the sample keys %s and %s, which determine"
+                  + " its persistence IDs: %s. Accept numbers or UUIDs as keys when the behavior"
+                  + " starts, and validate the key in the command handler",
+              service,
+              NUMERIC_KEYS,
+              UUID_KEYS,
+              probe.failure()),
+          probe.failure());
+    }
+    if (!probe.succeeded()) {
       throw new IllegalArgumentException(
           "The behavior of " + service + " does not start as an EventSourcedBehavior");
     }
+    List<String> keys = probe.keys();
+    List<PersistenceSetup> setups = probe.setups();
     String first = setups.get(0).persistenceId();
     String second = setups.get(1).persistenceId();
     String prefix = first.substring(0, Math.max(0, first.length() - keys.get(0).length()));
@@ -118,7 +166,8 @@ public final class PersistenceIds {
             context -> {
               try {
                 result.complete(PersistenceSetup.of(Behavior.start(factory.get(), context)));
-              } catch (RuntimeException e) {
+              } catch (Throwable e) {
+                // Behaviors.setup can also throw checked exceptions and errors.
                 result.completeExceptionally(e);
               }
               return Behaviors.stopped();

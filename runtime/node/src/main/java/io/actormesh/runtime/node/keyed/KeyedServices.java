@@ -185,7 +185,9 @@ public final class KeyedServices {
                     persistence.health().database(),
                     () -> registry.publish(attributes::applyTo)))
         .thenCompose(
-            prepared -> deduplication.prepare(hosting.contract(), factory(hosting, serviceClients)))
+            prepared ->
+                deduplication.prepare(
+                    hosting.contract(), factory(hosting, clients.forProbe(name, system))))
         .thenCompose(
             deduplicated ->
                 host.hostKeyed(

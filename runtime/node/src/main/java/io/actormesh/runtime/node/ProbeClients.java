@@ -1,0 +1,44 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.client.DisabledClients;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The clients of a behavior that is started only to read its configuration. Its {@code
+ * Behaviors.setup} runs for a key that may belong to a real entity, so calls, published messages
+ * and reminders fail without taking effect. Views can be queried.
+ */
+record ProbeClients(ServiceClients real, ActorRef<?> ignoreRef) implements ServiceClients {
+
+  @Override
+  public <C> ServiceClient<C> client(ServiceContract<C> contract) {
+    return DisabledClients.of(ServiceClient.class, real.client(contract), ignoreRef);
+  }
+
+  @Override
+  public ExternalClient external(String service) {
+    return real.external(service).disabled();
+  }
+
+  @Override
+  public <C> Reminders<C> reminders(ServiceContract<C> contract) {
+    return DisabledClients.of(Reminders.class, real.reminders(contract), ignoreRef);
+  }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return real.view(view);
+  }
+
+  @Override
+  public Entities entities(String service) {
+    return DisabledClients.of(Entities.class, real.entities(service), ignoreRef);
+  }
+}
