@@ -71,7 +71,7 @@ class ConsumerRestartTest {
   }
 
   @Test
-  void drainFinishesTheDeliveryInFlightAndAnUndeclaredConsumerIsReported() throws Exception {
+  void drainFinishesTheDeliveryInFlightAndAnUndeclaredConsumerIsListed() throws Exception {
     BlogReader reader = new BlogReader();
     CountDownLatch started = new CountDownLatch(1);
     CompletableFuture<Boolean> slow = new CompletableFuture<>();
@@ -97,13 +97,39 @@ class ConsumerRestartTest {
       assertThat(status.pendingEvents()).isOne();
       assertThat(status.runningOn()).isEmpty();
       assertThat(status.missingOn()).containsExactly("node-0");
-      await()
-          .atMost(30, SECONDS)
-          .untilAsserted(
-              () -> assertThat(consumers.warnings()).anyMatch(text -> text.contains("'mail'")));
 
       get(consumers.remove("mail"));
       assertThat(get(consumers.status())).isEmpty();
+    }
+  }
+
+  @Test
+  void changedPartitionCountIsRestoredAndAMissingTriggerIsReported() throws Exception {
+    String url = "jdbc:h2:mem:watch;DB_CLOSE_DELAY=-1";
+    BlogReader reader = new BlogReader();
+    reader.failOn("held");
+    try (MeshCluster mesh = start("watch", node -> node.consume(fromNow("mail"), reader))) {
+      NodeConsumers consumers = mesh.node(0).consumers();
+      mesh.awaitConsumers();
+      writeAll(mesh, "first");
+      // The trigger now assigns events to partitions in which the node does not look for them.
+      Sql.execute(url, "update actormesh_consumer set partitions = 7");
+      writeAll(mesh, "held");
+      reader.accept("held");
+
+      await()
+          .atMost(60, SECONDS)
+          .until(() -> Sql.count(url, "actormesh_consumer where partitions = 7") == 0);
+      mesh.awaitConsumers();
+      for (String key : KEYS) {
+        assertThat(reader.texts(key).stream().distinct()).containsExactly("first", "held");
+      }
+
+      Sql.execute(url, "drop trigger actormesh_capture");
+      await()
+          .atMost(60, SECONDS)
+          .untilAsserted(
+              () -> assertThat(consumers.warnings()).anyMatch(it -> it.contains("missed events")));
     }
   }
 }

@@ -9,10 +9,10 @@ import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,15 +44,23 @@ record ConsumerOperations(
         hosts.missingOn());
   }
 
-  /** Returns for each registered consumer whether it is active and has no pending event. */
-  Map<String, Boolean> caughtUp() {
-    Map<String, Boolean> result = new HashMap<>();
+  /**
+   * Returns the names of the consumers that have pending events or an incomplete registration.
+   *
+   * @param local the names of this node's consumers, which may not be registered yet
+   */
+  Set<String> behind(Set<String> local) {
+    Set<String> names = new TreeSet<>(local);
     for (RegisteredConsumer each : stores.get().map(ConsumerStore::consumers).orElse(List.of())) {
       BitSet all = new BitSet();
       all.set(0, each.source().partitions());
-      result.put(each.name(), each.active() && store().pendingPartitions(each, all).isEmpty());
+      if (each.active() && store().pendingPartitions(each, all).isEmpty()) {
+        names.remove(each.name());
+      } else {
+        names.add(each.name());
+      }
     }
-    return result;
+    return names;
   }
 
   List<ParkedKey> parked(String name, String after, int limit) {

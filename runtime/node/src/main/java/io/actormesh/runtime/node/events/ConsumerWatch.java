@@ -1,47 +1,91 @@
 package io.actormesh.runtime.node.events;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic comparison of the registered consumers with those of this node. It reports consumers
- * that this node should run but does not, and runs the store's clean-up. Only one thread at a time
- * may call {@link #check}.
+ * The periodic comparison of the registered consumers with those of this node. It logs the
+ * consumers that this node should run but does not, and runs the store's clean-up. Thread-safe.
  */
 final class ConsumerWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerWatch.class);
 
-  static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration INTERVAL_WITHOUT_CONSUMERS = Duration.ofMinutes(1);
   private static final Duration CLEAN_UP_PAUSE = Duration.ofSeconds(1);
 
   private final Map<String, LocalConsumer> local;
   private final Predicate<String> hosts;
+  private final BiConsumer<Duration, Runnable> timer;
   private List<String> suspected = List.of();
-  private volatile List<String> warnings = List.of();
+  private List<String> logged = List.of();
+  private volatile @Nullable String storeProblem;
   private volatile boolean anyRegistered;
+  private volatile boolean stopped;
 
   /**
    * Creates a watch without querying the database.
    *
    * @param local a live view of this node's consumers, by name
    * @param hosts returns whether a service has started on this node
+   * @param timer schedules tasks that may block
    */
-  ConsumerWatch(Map<String, LocalConsumer> local, Predicate<String> hosts) {
+  ConsumerWatch(
+      Map<String, LocalConsumer> local,
+      Predicate<String> hosts,
+      BiConsumer<Duration, Runnable> timer) {
     this.local = local;
     this.hosts = hosts;
+    this.timer = timer;
+  }
+
+  /** Starts the checks. Must be called at most once. */
+  void start(ConsumerStore store) {
+    timer.accept(INTERVAL, () -> run(store));
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private void run(ConsumerStore store) {
+    if (stopped) {
+      return;
+    }
+    Duration next = INTERVAL;
+    try {
+      next = check(store);
+      storeProblem = null;
+    } catch (StoreUnavailableException e) {
+      // The database health check reports an outage.
+      LOG.debug("Failed to check the registered consumers", e);
+    } catch (RuntimeException e) {
+      // For example, a trigger is missing, so that consumers miss events.
+      String problem = requireNonNullElse(e.getMessage(), e.toString());
+      if (!problem.equals(storeProblem)) {
+        LOG.error("Failed to check the registered consumers: {}", problem, e);
+      }
+      storeProblem = problem;
+    }
+    timer.accept(next, () -> run(store));
   }
 
   /** Runs one check, and returns the time until the next. Blocks. */
-  Duration check(ConsumerStore store) {
+  private Duration check(ConsumerStore store) {
     Map<LocalConsumer, RegisteredConsumer> known = new HashMap<>();
     local.values().forEach(each -> each.registration().ifPresent(it -> known.put(each, it)));
     List<RegisteredConsumer> all = store.consumers();
@@ -50,15 +94,19 @@ final class ConsumerWatch {
         (consumer, before) ->
             consumer.follow(
                 before, all.stream().filter(it -> it.name().equals(before.name())).findAny()));
-    reportMissing(all);
+    logMissing(all);
     if (store.cleanUp()) {
       return CLEAN_UP_PAUSE;
     }
     return all.isEmpty() && local.isEmpty() ? INTERVAL_WITHOUT_CONSUMERS : INTERVAL;
   }
 
-  /** Reports a consumer at its second check, because built-in consumers start with a delay. */
-  private void reportMissing(List<RegisteredConsumer> all) {
+  /**
+   * Logs a missing consumer at its second check, because built-in consumers start with a delay.
+   * This is not a warning of the node, because it is normal during a rolling update, and the mesh
+   * check has its own finding for it.
+   */
+  private void logMissing(List<RegisteredConsumer> all) {
     List<String> missing =
         all.stream()
             .filter(each -> hosts.test(each.source().service()) && !local.containsKey(each.name()))
@@ -66,9 +114,9 @@ final class ConsumerWatch {
             .toList();
     List<String> confirmed = new ArrayList<>(missing);
     confirmed.retainAll(suspected);
-    confirmed.stream().filter(each -> !warnings.contains(each)).forEach(LOG::warn);
+    confirmed.stream().filter(each -> !logged.contains(each)).forEach(LOG::warn);
     suspected = missing;
-    warnings = confirmed;
+    logged = confirmed;
   }
 
   private static String describeMissing(RegisteredConsumer consumer) {
@@ -87,7 +135,8 @@ final class ConsumerWatch {
     return anyRegistered;
   }
 
-  List<String> warnings() {
-    return warnings;
+  /** Returns the problem of the consumer tables that the last check found, if any. */
+  Optional<String> warning() {
+    return Optional.ofNullable(storeProblem);
   }
 }

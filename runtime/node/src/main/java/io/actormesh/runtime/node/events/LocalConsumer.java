@@ -162,7 +162,7 @@ final class LocalConsumer {
       running.close();
     } else if (current.get().id() != known.id()
         || problem != null
-        || current.get().source().partitions() != known.source().partitions()) {
+        || current.get().source().partitions() != source.source().partitions()) {
       // A node with the wrong partition count can register before it is rejected. Registering again
       // moves the pending events back.
       running.close();

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -76,7 +75,11 @@ public final class NodeConsumers implements Consumers {
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.sources = new ConsumerSources(plan.hostings());
     this.overlap = new PrefixOverlap(system, clients, plan.hostings());
-    this.watch = new ConsumerWatch(consumers, sources::hasStarted);
+    this.watch =
+        new ConsumerWatch(
+            consumers,
+            sources::hasStarted,
+            (delay, task) -> environment.timer().accept(delay, () -> blocking.execute(task)));
     this.operations = new ConsumerOperations(() -> store, registry::snapshot);
     for (DeclaredConsumer each : plan.consumers()) {
       var unused = add(each.settings(), List.of(each.type()), each.processor().apply(clients));
@@ -104,7 +107,7 @@ public final class NodeConsumers implements Consumers {
         service,
         () ->
             ConsumedService.inspect(
-                    system, hosting, clients.forService(service), ownership, database.get())
+                    system, hosting, clients.forProbe(service, system), ownership, database.get())
                 .thenCompose(overlap::check));
     List<LocalConsumer> waiting =
         starting.keySet().stream().filter(it -> it.settings().service().equals(service)).toList();
@@ -117,27 +120,12 @@ public final class NodeConsumers implements Consumers {
       try {
         ConsumerStore opened = database.consumers();
         store = Optional.of(opened);
-        watchAfter(ConsumerWatch.INTERVAL, opened);
+        watch.start(opened);
       } catch (IllegalArgumentException unsupported) {
         // The inspection of the source reports this if there is a consumer.
         LOG.debug("Event consumers are not available: {}", unsupported.getMessage());
       }
     }
-  }
-
-  private void watchAfter(Duration delay, ConsumerStore opened) {
-    Runnable check =
-        () -> {
-          Duration next = ConsumerWatch.INTERVAL;
-          try {
-            next = watch.check(opened);
-          } catch (RuntimeException e) {
-            // The database health check reports an outage.
-            LOG.debug("Failed to check the registered consumers", e);
-          }
-          watchAfter(next, opened);
-        };
-    environment.timer().accept(delay, () -> blocking.execute(closed ? () -> {} : check));
   }
 
   @Override
@@ -208,7 +196,8 @@ public final class NodeConsumers implements Consumers {
 
   /** Returns the current problems of the consumers of this node's services. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(watch.warnings());
+    List<String> warnings = new ArrayList<>();
+    watch.warning().ifPresent(warnings::add);
     consumers.values().forEach(consumer -> consumer.warning().ifPresent(warnings::add));
     return warnings;
   }
@@ -234,6 +223,7 @@ public final class NodeConsumers implements Consumers {
    */
   public synchronized CompletionStage<Done> stopAll(Duration timeout) {
     closed = true;
+    watch.stop();
     Duration limit = timeout.compareTo(STOP_TIMEOUT) < 0 ? timeout : STOP_TIMEOUT;
     return CompletableFuture.allOf(
             consumers.values().stream()
@@ -252,18 +242,7 @@ public final class NodeConsumers implements Consumers {
    * registration is incomplete. Unlike {@link #status}, the result is never cached. Blocks.
    */
   public Set<String> behind() {
-    Set<String> names = new TreeSet<>(consumers.keySet());
-    operations
-        .caughtUp()
-        .forEach(
-            (name, idle) -> {
-              if (idle) {
-                names.remove(name);
-              } else {
-                names.add(name);
-              }
-            });
-    return names;
+    return operations.behind(consumers.keySet());
   }
 
   @Override

@@ -55,7 +55,7 @@ final class PrefixOverlap {
   private <C> CompletionStage<Optional<String>> prefixOf(Hosting<C> hosting) {
     String service = hosting.contract().name();
     return PersistenceIds.sample(
-            system, service, key -> hosting.create(clients.forService(service), key))
+            system, service, key -> hosting.create(clients.forProbe(service, system), key))
         .thenApply(
             sample ->
                 Optional.of(sample.prefix())
