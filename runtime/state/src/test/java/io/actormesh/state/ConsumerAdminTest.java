@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Nodes 1 and 2 run the consumer. Nodes that start later host only its source.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
 class ConsumerAdminTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -47,21 +50,31 @@ class ConsumerAdminTest {
   private static final String MAIL = "/mesh/v1/consumers/mail";
   private static final String ODD_KEY = "a/ü &+%";
 
-  private static final Set<String> HANDLED = ConcurrentHashMap.newKeySet();
-  private static volatile boolean repaired;
-  private static MeshCluster mesh;
+  private final Set<String> handled = ConcurrentHashMap.newKeySet();
+  private volatile boolean repaired;
+  private MeshCluster mesh;
+
+  /** Starts the database and returns its settings. The default is the embedded H2 database. */
+  String startDatabase() throws Exception {
+    return "";
+  }
+
+  void stopDatabase() {}
 
   @BeforeAll
-  static void start() {
-    mesh = MeshCluster.builder().nodes(3).each(ConsumerAdminTest::describe).start();
+  void start() throws Exception {
+    mesh = MeshCluster.builder().nodes(3).config(startDatabase()).each(this::describe).start();
   }
 
   @AfterAll
-  static void stop() {
-    mesh.close();
+  void stop() {
+    if (mesh != null) {
+      mesh.close();
+    }
+    stopDatabase();
   }
 
-  private static void describe(MeshNodeBuilder node, int index) {
+  private void describe(MeshNodeBuilder node, int index) {
     if (index > 0) {
       node.host(Accounts.CONTRACT, Placement.keyed("id").storing(Deposited.class), Accounts::new);
     }
@@ -72,11 +85,11 @@ class ConsumerAdminTest {
     }
   }
 
-  private static CompletionStage<Boolean> handle(Event<Deposited> event) {
+  private CompletionStage<Boolean> handle(Event<Deposited> event) {
     if (event.value().cents() < 0 && !repaired) {
       throw new IllegalStateException("Negative amount for " + event.key());
     }
-    return CompletableFuture.completedStage(HANDLED.add(event.key() + event.sequenceNumber()));
+    return CompletableFuture.completedStage(handled.add(event.key() + event.sequenceNumber()));
   }
 
   @Test
@@ -128,7 +141,7 @@ class ConsumerAdminTest {
     assertThat(send("POST", MAIL + "/retry?all=true").statusCode()).isEqualTo(200);
 
     eventually(() -> assertThat(json(MAIL).path("pendingEvents").asInt(-1)).isZero());
-    assertThat(HANDLED).containsExactlyInAnyOrder(ODD_KEY + 2, ODD_KEY + 3, "bob1", "cy1", "cy2");
+    assertThat(handled).containsExactlyInAnyOrder(ODD_KEY + 2, ODD_KEY + 3, "bob1", "cy1", "cy2");
   }
 
   @Test
@@ -149,7 +162,7 @@ class ConsumerAdminTest {
     assertThat(send("POST", MAIL + "/retire").statusCode()).isEqualTo(404);
   }
 
-  private static void deposit(String id, long... amounts) {
+  private void deposit(String id, long... amounts) {
     for (long cents : amounts) {
       assertThat(
               mesh.client(Accounts.CONTRACT)
@@ -164,7 +177,7 @@ class ConsumerAdminTest {
   }
 
   /** Returns the values of a metric on all nodes. */
-  private static List<Double> samples(String prefix) throws Exception {
+  private List<Double> samples(String prefix) throws Exception {
     List<Double> values = new ArrayList<>();
     for (MeshNode node : mesh.nodes()) {
       send(node, "GET", "/metrics")
@@ -180,11 +193,11 @@ class ConsumerAdminTest {
     return URLEncoder.encode(text, UTF_8);
   }
 
-  private static JsonNode json(String path) throws Exception {
+  private JsonNode json(String path) throws Exception {
     return JSON.readTree(send("GET", path).body());
   }
 
-  private static HttpResponse<String> send(String method, String path) throws Exception {
+  private HttpResponse<String> send(String method, String path) throws Exception {
     return send(mesh.node(0), method, path);
   }
 
