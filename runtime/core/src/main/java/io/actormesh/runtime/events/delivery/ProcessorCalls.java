@@ -78,14 +78,16 @@ final class ProcessorCalls {
             null,
             Baggage.EMPTY);
     Scope scope = new Scope(task.key(), context, span, outcome);
+    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     var unusedFailure =
         outcome.whenComplete(
             (done, failure) -> {
-              if (failure != null) {
-                scope.onFailed();
+              // A continuation that fails the handler's stage is still in the scope, but it is not
+              // blocked. Only a timeout completes the outcome before the result.
+              if (failure != null && !result.isDone()) {
+                scope.onTimeout();
               }
             });
-    CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
     try {
       requireFreeThread(task.key());
       scope.run(
@@ -97,8 +99,6 @@ final class ProcessorCalls {
       // An Error, such as a failed assertion or a missing class, must also park only this key.
       result.completeExceptionally(failure);
     }
-    // A failure is reported after this thread has left the scope, so that it does not count as
-    // blocked.
     var unused = result.whenComplete((value, failure) -> complete(outcome, failure));
   }
 
@@ -222,7 +222,7 @@ final class ProcessorCalls {
       }
     }
 
-    synchronized void onFailed() {
+    synchronized void onTimeout() {
       if (threads > 0) {
         blocked = true;
         abandoned.add(key);
