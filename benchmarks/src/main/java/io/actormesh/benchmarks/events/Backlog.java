@@ -48,7 +48,7 @@ final class Backlog {
 
   private static void write(EventStore store, int keys) throws InterruptedException {
     // Passivation keeps the 100,000 entities from filling the heap.
-    Map<String, Object> settings = Map.of("actormesh.services.consumed.keyed.max-actors", 5_000);
+    Map<String, Object> settings = Map.of("actormesh.keyed.max-actors", 5_000);
     try (MeshNode node = AccountNode.builder(store, settings).start()) {
       ServiceClient<Account.Command> accounts = node.client(Account.CONSUMED);
       Semaphore permits = new Semaphore(WRITES_IN_FLIGHT);
