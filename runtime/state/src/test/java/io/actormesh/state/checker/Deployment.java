@@ -76,6 +76,8 @@ final class Deployment implements AutoCloseable {
         mesh.node(name)
             .arguments(name, Integer.toString(release), log.directory().toString())
             .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
+            // Partitions move one at a time, so their number determines how long a restart takes.
+            .jvm("-Dactormesh.keyed.partitions=12")
             .env("MESH_PORT", Integer.toString(port))
             .env(
                 "MESH_SEEDS", seeds.stream().map(seed -> "127.0.0.1:" + seed).collect(joining(",")))

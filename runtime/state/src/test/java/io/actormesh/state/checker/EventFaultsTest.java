@@ -22,9 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that no event is missed, reordered or applied twice, while faults are injected into three
  * JVMs and their PostgreSQL server.
  *
- * <p>By default, each fault is injected once, in the order of {@link Fault}. The system property
- * {@code checker.seed} shuffles the faults, and {@code checker.rounds} repeats them. {@code
- * checker.faults} selects faults by name, as in {@code KILL,DATABASE_RESTART}.
+ * <p>By default, each fault is injected once, in the order of {@link Fault}, and the rolling update
+ * also serves as the rolling restart. The system property {@code checker.seed} shuffles all faults,
+ * and {@code checker.rounds} repeats them. {@code checker.faults} selects faults by name, as in
+ * {@code KILL,DATABASE_RESTART}.
  */
 @Tag("extended")
 class EventFaultsTest {
@@ -34,7 +35,10 @@ class EventFaultsTest {
   private static final List<Fault> FAULTS =
       Optional.ofNullable(System.getProperty("checker.faults"))
           .map(names -> Stream.of(names.split(",", -1)).map(Fault::valueOf).toList())
-          .orElse(List.of(Fault.values()));
+          .orElse(
+              Stream.of(Fault.values())
+                  .filter(fault -> SEED != 0 || fault != Fault.ROLLING_RESTART)
+                  .toList());
 
   @Test
   // Every wait has its own timeout. This limit only has to allow for many rounds.
