@@ -1,7 +1,7 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.events.topic.TopicProtocol;
 import com.typesafe.config.Config;
+import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.state.JournalTable.Recovery;
 import io.actormesh.state.ReadAhead.Page;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.node.events.TopicDeclarations;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -9,6 +8,7 @@ import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.MissingReferenceConf;
 import io.actormesh.runtime.config.StraySettings;
+import io.actormesh.runtime.node.events.TopicDeclarations;
 import io.actormesh.runtime.view.View;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.Registry;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.client.quota.QuotaExchange;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.host.HostedServiceStatus;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.actormesh.state.kafka;
 
-
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;

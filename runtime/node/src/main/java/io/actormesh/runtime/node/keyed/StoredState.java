@@ -43,7 +43,8 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
    *
    * @param hostings the services that the node hosts
    * @param consumedTypes the event types that the node reads from other services, by service name
-   * @param hasViews whether the node declares a view, which needs the store even without stored types
+   * @param hasViews whether the node declares a view, which needs the store even without stored
+   *     types
    */
   public static StoredState of(
       List<Hosting<?>> hostings,
