@@ -22,6 +22,9 @@ record JournalSql(String insert, String insertTagged, String select, String sele
    * sequence number, the statement sets the sequence numbers to null, so that the insert fails with
    * a constraint violation. The highest number is always available, because deleting an actor's
    * events keeps the last row.
+   *
+   * <p>Only an actor's first event has an expected number. A lookup for a later event would have to
+   * skip all rows that the statement has already inserted, which takes quadratic time.
    */
   private static final String INSERT =
       """
@@ -29,8 +32,9 @@ record JournalSql(String insert, String insertTagged, String select, String sele
           {adapterManifest}, {eventSerId}, {eventSerManifest}, {eventPayload},
           {metaSerId}, {metaSerManifest}, {metaPayload}, {deleted})
         SELECT e.id,
-          CASE WHEN e.expected = coalesce((SELECT max(j.{sequenceNumber}) FROM {event_journal} j
-            WHERE j.{persistenceId} = e.id), 0) THEN e.number END,
+          CASE WHEN e.expected IS NULL THEN e.number
+            WHEN e.expected = coalesce((SELECT max(j.{sequenceNumber}) FROM {event_journal} j
+              WHERE j.{persistenceId} = e.id), 0) THEN e.number END,
           e.writer, e.at, e.adapter, e.serializer, e.manifest, e.bytes,
           e.meta_serializer, e.meta_manifest, e.meta_bytes, false
         FROM unnest([varchar], [bigint], [varchar], [bigint], [varchar],

@@ -12,9 +12,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +67,12 @@ final class JournalTable {
       columns.add("varchar", rows, JournalRow::adapterManifest, new String[rows.size()]);
       columns.addValues(rows, JournalRow::event);
       columns.addValues(rows, JournalRow::metadata);
-      columns.add("int8", events, Insert::expectedHighest, new Long[rows.size()]);
+      Set<String> checked = new HashSet<>();
+      columns.add(
+          "int8",
+          events,
+          event -> checked.add(event.row().persistenceId()) ? event.expectedHighest() : null,
+          new Long[rows.size()]);
       if (!tags.isEmpty()) {
         columns.add("varchar", tags, tag -> tag.row().persistenceId(), new String[tags.size()]);
         columns.add("int8", tags, tag -> tag.row().sequenceNumber(), new Long[tags.size()]);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.state.BatchingJournal.Insert;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.JournalTable.Recovery;
 import java.nio.file.Path;
@@ -181,6 +182,30 @@ class PostgresJournalTest {
                       + " "
                       + page.rows().stream().map(JournalRow::sequenceNumber).toList())
           .containsExactly("5 [2, 3, 4]", "0 []", "2 []", "5 [5]");
+    }
+  }
+
+  @Test
+  void largeAtomicWriteLooksUpTheHighestSequenceNumberOnce() throws Exception {
+    JournalTable table =
+        new JournalTable(
+            JournalSql.of(meshKit.system().settings().config().getConfig("jdbc-journal.tables")));
+    Value event = new Value(1, "", new byte[1]);
+    List<Insert> events =
+        IntStream.rangeClosed(1, 1000)
+            .mapToObj(n -> new JournalRow("large", n, "writer", 0, "", event, null, List.of()))
+            .map(row -> new Insert(row, 0))
+            .toList();
+
+    try (Connection connection = DriverManager.getConnection(database.url(), "shop", "")) {
+      Jdbc.update(connection, PostgresSession.INIT_SQL);
+      connection.setAutoCommit(false);
+      table.insert(connection, events);
+
+      String scans = "select idx_scan from pg_stat_xact_user_tables where relname = ?";
+      // The planner may also probe an index.
+      assertThat(Jdbc.first(connection, scans, row -> row.getLong(1), "event_journal"))
+          .hasValueSatisfying(count -> assertThat(count).isBetween(1L, 5L));
     }
   }
 
