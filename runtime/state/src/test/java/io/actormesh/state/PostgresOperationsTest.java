@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -188,12 +189,21 @@ class PostgresOperationsTest {
     try (Diaries diaries = new Diaries(1, settings)) {
       get(diaries.append("a", "before"));
       server.execute("alter user rotating password 'second'");
-      server.execute(
-          "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'rotating'");
-      diaries.awaitAdmin("/health/ready", "password authentication failed");
-      assertThat(diaries.post("/diary/read", "{\"key\":\"b\"}").body())
-          .contains("MESH-STATE-UNAVAILABLE")
-          .doesNotContain("rotating");
+      // A connection that was authenticating during the change survives the first attempt.
+      String response =
+          await()
+              .atMost(60, SECONDS)
+              .until(
+                  () -> {
+                    server.execute(
+                        "select pg_terminate_backend(pid) from pg_stat_activity"
+                            + " where usename = 'rotating'");
+                    diaries.awaitAdmin("/health/ready", "password authentication failed");
+                    String unusedKey = "{\"key\":\"" + UUID.randomUUID() + "\"}";
+                    return diaries.post("/diary/read", unusedKey).body();
+                  },
+                  body -> body.contains("MESH-STATE-UNAVAILABLE"));
+      assertThat(response).doesNotContain("rotating");
 
       Files.writeString(file, "second\n");
 
