@@ -63,7 +63,9 @@ class ConsumerAdminTest {
 
   @BeforeAll
   void start() throws Exception {
-    mesh = MeshCluster.builder().nodes(3).config(startDatabase()).each(this::describe).start();
+    String settings = "actormesh.keyed.partitions = 16\n" + startDatabase();
+    mesh = MeshCluster.builder().nodes(3).config(settings).each(this::describe).start();
+    Partitions.awaitBalanced(mesh, Accounts.CONTRACT.name(), 2);
   }
 
   @AfterAll

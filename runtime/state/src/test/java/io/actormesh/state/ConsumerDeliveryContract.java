@@ -66,6 +66,7 @@ abstract class ConsumerDeliveryContract {
     url = startDatabase();
     String settings =
         """
+        actormesh.keyed.partitions = 16
         actormesh.services.default.deadline = 30 s
         actormesh.services.audit.access.rules = [{ allow = ["service:blog"] }, { deny = [anyone] }]
         """;
@@ -75,6 +76,12 @@ abstract class ConsumerDeliveryContract {
             .config(PostgresServer.settings(url) + settings)
             .each((node, index) -> describe(node))
             .start();
+    awaitBalanced();
+  }
+
+  /** Waits for the end of partition moves, each of which may deliver an event a second time. */
+  private void awaitBalanced() {
+    Partitions.awaitBalanced(mesh, Blog.CONTRACT.name(), 2);
   }
 
   private void describe(MeshNodeBuilder node) {
@@ -300,6 +307,7 @@ abstract class ConsumerDeliveryContract {
     get(consumers().retry("reader", null));
     mesh.awaitConsumers();
     mesh.start();
+    awaitBalanced();
 
     keys.forEach(key -> assertThat(reader.texts(key)).containsExactly("first", "held", "last"));
   }

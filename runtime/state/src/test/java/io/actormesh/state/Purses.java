@@ -4,7 +4,6 @@ import static io.actormesh.state.Stages.get;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
@@ -59,21 +58,7 @@ final class Purses {
         .startsWith(node.name() + "/");
   }
 
-  /** Waits until the keys have stopped moving, which is when all nodes hold equally many. */
   static void awaitBalanced(MeshCluster mesh) {
-    await().atMost(90, SECONDS).until(() -> isBalanced(mesh));
-  }
-
-  private static boolean isBalanced(MeshCluster mesh) {
-    var held =
-        mesh.node(0).services().lookup("purse").stream()
-            .flatMap(
-                endpoint ->
-                    HeldPartitions.parse(endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
-                        .stream())
-            .toList();
-    return held.size() == mesh.nodes().size()
-        && held.stream()
-            .allMatch(each -> each.held().cardinality() == each.partitions() / held.size());
+    Partitions.awaitBalanced(mesh, Purse.CONTRACT.name(), mesh.nodes().size());
   }
 }
