@@ -176,7 +176,12 @@ class ProcessFaultsTest {
 
   @Test
   @Order(3)
-  void drainUnderLoadLosesNoCalls() throws Exception {
+  void drainUnderLoadLosesNoCalls(JvmMesh mesh) throws Exception {
+    // No node is paused from here on. On a busy machine, the first relayed calls and HTTP requests
+    // can stall a JVM for longer than the default link timeout, so the new driver has a longer one.
+    driver.drain().toCompletableFuture().get(60, SECONDS);
+    driver = Driver.join(mesh);
+
     ClosedLoopLoad calls = ClosedLoopLoad.start(16, ProcessFaultsTest::relayedCall);
     KeepAliveLoad http =
         KeepAliveLoad.start(
