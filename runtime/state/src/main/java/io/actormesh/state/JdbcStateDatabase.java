@@ -15,7 +15,6 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.jdbc.db.SlickDatabase;
@@ -23,6 +22,7 @@ import org.apache.pekko.persistence.jdbc.db.SlickExtension;
 import org.apache.pekko.persistence.jdbc.db.SlickExtensionImpl;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.journal.EventAdapters;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 import slick.jdbc.hikaricp.HikariCPJdbcDataSource;
 
@@ -44,7 +44,8 @@ final class JdbcStateDatabase implements StateDatabase {
   private final ViewStore views;
   private final boolean meshJournal;
   private final HikariDataSource pool;
-  private final Supplier<EventAdapters> adapters;
+  private final ActorSystem<?> system;
+  private volatile @Nullable EventAdapters adapters;
   private volatile boolean verified;
 
   JdbcStateDatabase(ActorSystem<?> system, String url, StateSettings settings) {
@@ -52,7 +53,7 @@ final class JdbcStateDatabase implements StateDatabase {
     SlickDatabase slick =
         ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
             .database(config.getConfig("jdbc-journal"));
-    this.adapters = () -> Persistence.get(system).adaptersFor("jdbc-journal");
+    this.system = system;
     this.settings = settings;
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
@@ -181,8 +182,21 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public List<Object> fromJournal(Object event, String adapterManifest) {
-    EventAdapter adapter = adapters.get().get(event.getClass());
+    EventAdapter adapter = adapters().get(event.getClass());
     return CollectionConverters.asJava(adapter.fromJournal(event, adapterManifest).events());
+  }
+
+  /**
+   * Returns the journal's event adapters. They are obtained lazily, because that starts the
+   * journal, and are cached, because Pekko merges the configuration in every lookup.
+   */
+  private EventAdapters adapters() {
+    EventAdapters cached = adapters;
+    if (cached == null) {
+      cached = Persistence.get(system).adaptersFor("jdbc-journal");
+      adapters = cached;
+    }
+    return cached;
   }
 
   /** Returns the journal rows of a topic, without accessing the database. */
