@@ -2,6 +2,7 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;

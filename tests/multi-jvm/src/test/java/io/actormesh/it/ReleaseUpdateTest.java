@@ -8,6 +8,7 @@ import io.actormesh.it.KeepAliveLoad.Client;
 import io.actormesh.it.KeepAliveLoad.Protocol;
 import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Ledger.Entry;
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;

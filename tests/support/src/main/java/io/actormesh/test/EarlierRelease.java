@@ -1,4 +1,4 @@
-package io.actormesh.it;
+package io.actormesh.test;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,7 +20,7 @@ import java.util.zip.ZipInputStream;
  * Builds the library from an earlier commit in this repository's history. Each commit is compiled
  * once, into {@code target/releases}, against the dependencies of the current build.
  */
-final class EarlierRelease {
+public final class EarlierRelease {
 
   // These paths follow the directory layout of the earlier commits, not of the current tree.
   private static final List<String> MODULES =
@@ -38,7 +38,7 @@ final class EarlierRelease {
    * @param programs the integration test classes to compile from the same commit, by their names at
    *     that commit
    */
-  static String classPath(String commit, String... programs) {
+  public static String classPath(String commit, String... programs) {
     Path folder = Path.of("target", "releases", commit).toAbsolutePath();
     Path classes = folder.resolve("classes");
     try {
