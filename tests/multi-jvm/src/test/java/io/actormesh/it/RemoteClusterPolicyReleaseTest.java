@@ -2,9 +2,9 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.UnusedPorts;
-import io.actormesh.test.EarlierRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;

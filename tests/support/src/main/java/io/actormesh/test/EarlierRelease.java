@@ -1,5 +1,6 @@
 package io.actormesh.test;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,8 +25,22 @@ import java.util.zip.ZipInputStream;
 public final class EarlierRelease {
 
   // These paths follow the directory layout of the earlier commits, not of the current tree.
-  private static final List<String> MODULES =
-      List.of("throttle", "cluster-membership", "router", "runtime", "testkit");
+  private static final Map<String, List<String>> MODULES =
+      Map.of(
+          "d3ca69f",
+          List.of("throttle", "cluster-membership", "router", "runtime", "testkit"),
+          "74b6f80b",
+          List.of(
+              "throttle",
+              "cluster-membership",
+              "router",
+              "contract",
+              "core",
+              "admin",
+              "ingress",
+              "runtime",
+              "state",
+              "testkit"));
   private static final String TESTS = "integration-tests/src/test/";
   private static final int TIMEOUT_MINUTES = 10;
 
@@ -45,7 +61,7 @@ public final class EarlierRelease {
       if (!Files.exists(folder.resolve("complete"))) {
         Files.createDirectories(folder);
         List<Path> sources = unpack(archive(commit, folder, programs), folder);
-        compile(sources, classes, folder.resolve("sources"));
+        compile(sources, libraries(), classes, folder.resolve("sources"));
         Files.createFile(folder.resolve("complete"));
       }
     } catch (IOException e) {
@@ -53,11 +69,37 @@ public final class EarlierRelease {
     }
     List<String> entries = new ArrayList<>(List.of(classes.toString()));
     // Add each resource directory separately, because every module has its own reference.conf.
-    MODULES.forEach(
-        module -> entries.add(folder.resolve(module).resolve("src/main/resources").toString()));
-    entries.add(folder.resolve(TESTS + "resources").toString());
+    modules(commit)
+        .forEach(
+            module -> entries.add(folder.resolve(module).resolve("src/main/resources").toString()));
+    // This directory provides logback-test.xml.
+    entries.add(project().resolve("tests/support/src/main/resources").toString());
     entries.add(libraries());
     return String.join(File.pathSeparator, entries);
+  }
+
+  /**
+   * Compiles test classes of the current module against the release, and returns a class path with
+   * both. Skips the test if this clone does not contain the commit.
+   */
+  public static String classPathWith(String commit, List<Class<?>> programs) {
+    String release = classPath(commit);
+    Path folder = Path.of("target", "releases", commit).toAbsolutePath();
+    Path classes = folder.resolve("programs");
+    List<Path> sources =
+        programs.stream()
+            .map(type -> Path.of("src/test/java", type.getName().replace('.', '/') + ".java"))
+            .toList();
+    try {
+      compile(sources, release, classes, folder.resolve("program-sources"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Failed to compile " + sources + " against " + commit, e);
+    }
+    return classes + File.pathSeparator + release;
+  }
+
+  private static List<String> modules(String commit) {
+    return requireNonNull(MODULES.get(commit), () -> commit + " is not in " + MODULES.keySet());
   }
 
   private static Path archive(String commit, Path folder, String... programs) throws IOException {
@@ -73,10 +115,9 @@ public final class EarlierRelease {
         new ArrayList<>(
             List.of(
                 "git", "-C", project, "archive", "--format=zip", "-o", archive.toString(), commit));
-    MODULES.forEach(module -> command.add(module + "/src/main"));
+    modules(commit).forEach(module -> command.add(module + "/src/main"));
     Stream.of(programs)
         .forEach(program -> command.add(TESTS + "java/io/actormesh/it/" + program + ".java"));
-    command.add(TESTS + "resources/logback-test.xml");
     if (!run(log, command)) {
       throw new IOException(Files.readString(log));
     }
@@ -102,7 +143,8 @@ public final class EarlierRelease {
     return sources;
   }
 
-  private static void compile(List<Path> sources, Path classes, Path list) throws IOException {
+  private static void compile(List<Path> sources, String classPath, Path classes, Path list)
+      throws IOException {
     Files.writeString(list, sources.stream().map(Path::toString).collect(Collectors.joining("\n")));
     Path log = list.resolveSibling("javac.log");
     List<String> command =
@@ -113,7 +155,7 @@ public final class EarlierRelease {
             "-nowarn",
             "-proc:none",
             "-cp",
-            libraries(),
+            classPath,
             "-d",
             classes.toString(),
             "@" + list);

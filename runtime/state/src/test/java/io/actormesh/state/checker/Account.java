@@ -1,7 +1,6 @@
 package io.actormesh.state.checker;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -14,12 +13,6 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  */
 public final class Account extends EventSourcedBehavior<Account.Command, Account.Deposited, Long> {
 
-  /** The service to which the clients write. */
-  static final ServiceContract<Command> ACCOUNTS = contract("accounts");
-
-  /** The service to which a consumer copies the deposits. Several accounts share one ledger. */
-  static final ServiceContract<Command> LEDGERS = contract("ledgers");
-
   public sealed interface Command {}
 
   public record Deposit(String id, String account, String write, ActorRef<Receipt> replyTo)
@@ -31,12 +24,6 @@ public final class Account extends EventSourcedBehavior<Account.Command, Account
 
   Account(ServiceContract<Command> service, String id) {
     super(PersistenceId.of(service.name(), id));
-  }
-
-  private static ServiceContract<Command> contract(String name) {
-    return ServiceContract.builder(name, Command.class)
-        .operation(Deposit.class, operation -> operation.deduplicated(Duration.ofDays(1)))
-        .build();
   }
 
   @Override

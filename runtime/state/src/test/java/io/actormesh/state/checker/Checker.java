@@ -96,7 +96,7 @@ final class Checker implements AutoCloseable {
     StoredData data = new StoredData(run.deployment().database());
     List<Destination> destinations = new ArrayList<>();
     List<String> handlers = new ArrayList<>(Run.HANDLERS);
-    for (String service : List.of(Account.LEDGERS.name(), CheckerNode.TOPIC.name())) {
+    for (String service : List.of(CheckerNode.LEDGERS.name(), CheckerNode.TOPIC.name())) {
       destinations.add(new Destination(service, EXACTLY_ONCE, data.journal(service), Set.of()));
     }
     for (int release = 1; release <= run.deployment().release(); release++) {
@@ -115,7 +115,7 @@ final class Checker implements AutoCloseable {
       Set<String> optional = run.optional().getOrDefault(handler, Set.of());
       destinations.add(new Destination(handler, AT_LEAST_ONCE, received, optional));
     }
-    return new History(writes, data.journal(Account.ACCOUNTS.name()), destinations);
+    return new History(writes, data.journal(CheckerNode.ACCOUNTS.name()), destinations);
   }
 
   @Override

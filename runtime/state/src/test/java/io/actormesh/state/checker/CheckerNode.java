@@ -1,7 +1,5 @@
 package io.actormesh.state.checker;
 
-import static io.actormesh.state.checker.Account.ACCOUNTS;
-import static io.actormesh.state.checker.Account.LEDGERS;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.apache.pekko.http.javadsl.server.Directives.complete;
 import static org.apache.pekko.http.javadsl.server.Directives.onSuccess;
@@ -39,6 +37,12 @@ import org.apache.pekko.http.javadsl.server.Route;
  */
 public final class CheckerNode {
 
+  /** The service to which the clients write. */
+  static final ServiceContract<Account.Command> ACCOUNTS = contract("accounts");
+
+  /** The service to which a consumer copies the deposits. Several accounts share one ledger. */
+  static final ServiceContract<Account.Command> LEDGERS = contract("ledgers");
+
   /** The consumer that only records its deliveries. */
   static final String AUDIT = "audit";
 
@@ -74,6 +78,12 @@ public final class CheckerNode {
   /** Starts a node. The arguments are its name, its release and the delivery log's directory. */
   public static void main(String[] args) {
     new CheckerNode(args[0], new DeliveryLog(Path.of(args[2]))).start(Integer.parseInt(args[1]));
+  }
+
+  private static ServiceContract<Account.Command> contract(String name) {
+    return ServiceContract.builder(name, Account.Command.class)
+        .operation(Deposit.class, operation -> operation.deduplicated(Duration.ofDays(1)))
+        .build();
   }
 
   /** Returns the name of a release's consumer that starts from the beginning. */

@@ -49,14 +49,20 @@ final class Client {
 
   /** Sends a deposit once, with the write ID as its idempotency key. */
   Response deposit(String account, String write) throws InterruptedException {
+    return send(node -> depositRequest(node, account, write).header("Idempotency-Key", write));
+  }
+
+  /** Sends a deposit once, without an idempotency key. */
+  Response depositWithoutKey(String account, String write) throws InterruptedException {
+    return send(node -> depositRequest(node, account, write));
+  }
+
+  private static HttpRequest.Builder depositRequest(JvmNode node, String account, String write) {
     String body =
         "{\"id\":\"%s\",\"account\":\"%s\",\"write\":\"%s\"}".formatted(account, account, write);
-    return send(
-        node ->
-            HttpRequest.newBuilder(node.uri("/accounts/deposit"))
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", write)
-                .POST(BodyPublishers.ofString(body)));
+    return HttpRequest.newBuilder(node.uri("/accounts/deposit"))
+        .header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString(body));
   }
 
   /** Reads an account's row from the view, after the view has applied the account's events. */

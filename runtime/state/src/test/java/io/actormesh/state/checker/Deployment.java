@@ -4,9 +4,11 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.state.PostgresServer;
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
+import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL server. */
 final class Deployment implements AutoCloseable {
@@ -29,6 +32,7 @@ final class Deployment implements AutoCloseable {
   private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
   private volatile PostgresServer database;
   private int release = 1;
+  private @Nullable String releasedClassPath;
 
   /** Creates a deployment without nodes. Closing it also stops the database. */
   Deployment(PostgresServer database, DeliveryLog log) {
@@ -54,6 +58,14 @@ final class Deployment implements AutoCloseable {
     release++;
   }
 
+  /** Selects whether new nodes run {@link ReleasedNode} instead of {@link CheckerNode}. */
+  void useReleasedLibrary(boolean released) {
+    releasedClassPath =
+        released
+            ? EarlierRelease.classPathWith("74b6f80b", List.of(ReleasedNode.class, Account.class))
+            : null;
+  }
+
   /** Starts the nodes of a new cluster. */
   void startCluster() {
     List<Integer> ports = IntStream.range(0, NODES).mapToObj(node -> UnusedPorts.next()).toList();
@@ -72,8 +84,12 @@ final class Deployment implements AutoCloseable {
 
   private JvmNode launch(int port, List<Integer> seeds) {
     String name = "n" + (clusterPorts.size() + 1);
+    JvmNodeBuilder builder = mesh.node(name);
+    if (releasedClassPath != null) {
+      builder = builder.main(ReleasedNode.class).jvm("-cp", releasedClassPath);
+    }
     JvmNode node =
-        mesh.node(name)
+        builder
             .arguments(name, Integer.toString(release), log.directory().toString())
             .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
             // Partitions move one at a time, so their number determines how long a restart takes.
