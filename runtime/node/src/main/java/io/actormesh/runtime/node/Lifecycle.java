@@ -182,7 +182,9 @@ final class Lifecycle {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     if (previous == Phase.STARTING) {
-      return registrations.deregisterAll().thenApply(ignored -> Done.getInstance());
+      return started
+          .stopCallers()
+          .thenCombine(registrations.deregisterAll(), (done, ignored) -> done);
     }
     return (wasRemoved() ? stopAfterRemoval() : drain()).exceptionally(this::onDrainFailed);
   }

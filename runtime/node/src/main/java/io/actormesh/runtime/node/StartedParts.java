@@ -81,8 +81,15 @@ final class StartedParts {
       StopPhase phase,
       T part,
       Function<? super T, ? extends CompletionStage<?>> stop) {
+    Part added = new Part(name, phase, () -> stop.apply(part));
+    boolean late;
     synchronized (parts) {
-      parts.add(new Part(name, phase, () -> stop.apply(part)));
+      parts.add(added);
+      late = stopped != null;
+    }
+    if (late) {
+      // The node was terminated while this component was starting.
+      var unused = stop(added);
     }
     observer.accept(name);
     return part;
@@ -103,6 +110,21 @@ final class StartedParts {
   /** Notifies the observer that a startup step is about to run. */
   void onStep(String step) {
     observer.accept(step);
+  }
+
+  /**
+   * Stops the components of the phase {@link StopPhase#CALLER}. The coordinated shutdown must call
+   * this first, because it terminates the actor system before {@link #stop()} runs. Their stop
+   * actions must be idempotent, because that method runs them again.
+   */
+  CompletionStage<Done> stopCallers() {
+    List<Part> callers;
+    synchronized (parts) {
+      callers = parts.stream().filter(part -> part.phase() == StopPhase.CALLER).toList();
+    }
+    CompletableFuture<Done> all = new CompletableFuture<>();
+    stopNext(new ArrayDeque<>(callers), all);
+    return all;
   }
 
   /**

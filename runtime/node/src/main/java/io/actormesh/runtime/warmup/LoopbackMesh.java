@@ -185,10 +185,7 @@ final class LoopbackMesh {
   CompletionStage<?> close() {
     clients.close();
     return host.drain(Duration.ZERO)
-        .thenCompose(drained -> transport.close(Duration.ZERO))
-        .whenComplete(
-            (closed, failure) -> {
-              host.close();
-            });
+        .whenComplete((drained, failure) -> host.close())
+        .thenCompose(drained -> transport.close(Duration.ZERO));
   }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +88,7 @@ public final class WarmUp {
   private final Ticker ticker;
   private final long startNanos;
   private final CompletableFuture<Done> done = new CompletableFuture<>();
+  private final CompletableFuture<Done> systemTerminated;
   private int rounds;
   private int completedRequests;
   private volatile boolean stopped;
@@ -94,6 +96,7 @@ public final class WarmUp {
 
   private WarmUp(Node node) {
     this.node = node;
+    this.systemTerminated = node.system().getWhenTerminated().toCompletableFuture();
     this.ticker = node.clients().node().ticker();
     this.startNanos = ticker.nowNanos();
   }
@@ -225,7 +228,15 @@ public final class WarmUp {
     return Duration.ofNanos(ticker.nowNanos() - startNanos);
   }
 
-  private static <T> T await(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+  /**
+   * Waits for a stage, but not beyond the termination of the actor system that would complete it.
+   */
+  private <T> T await(CompletionStage<T> stage) throws Exception {
+    CompletableFuture<T> result = stage.toCompletableFuture();
+    CompletableFuture.anyOf(result, systemTerminated).get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    if (!result.isDone()) {
+      throw new CancellationException("The actor system has terminated");
+    }
+    return result.get(0, TimeUnit.NANOSECONDS);
   }
 }

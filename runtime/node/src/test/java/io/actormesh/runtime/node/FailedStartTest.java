@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.test.LiveThreads;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
@@ -18,9 +19,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailedStartTest {
 
@@ -54,9 +57,33 @@ class FailedStartTest {
 
   @ParameterizedTest
   @MethodSource("steps")
+  @Tag("extended")
   void failedStartLeaksNoThreadsOrPorts(String step) {
+    assertStartFailsAt(step, SETTINGS);
+    assertNoLeaks();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"join the mesh", "load the cluster-wide policies", "warm up"})
+  void failedStartEndsRunningWarmUp(String step) {
+    assertStartFailsAt(
+        step, ConfigFactory.parseString("actormesh.warm-up = 1 m").withFallback(SETTINGS));
+    // A warm-up that waits for the terminated actor system gives up after 10 s, so the default
+    // timeout would hide it.
+    await().atMost(5, TimeUnit.SECONDS).until(() -> !isWarmingUp());
+    assertNoLeaks();
+  }
+
+  private static boolean isWarmingUp() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Stream::of)
+        .anyMatch(frame -> frame.getClassName().equals(WarmUp.class.getName()));
+  }
+
+  private static void assertStartFailsAt(String step, Config settings) {
     MeshNodeBuilder node =
         node()
+            .config(settings)
             .observer(
                 current -> {
                   if (current.equals(step)) {
@@ -66,10 +93,10 @@ class FailedStartTest {
     assertThatThrownBy(node::start)
         .isInstanceOf(StartException.class)
         .hasMessageContainingAll("Node failing failed to start", "NoSuchFieldError: LOST");
-    assertNoLeaks();
   }
 
   @Test
+  @Tag("extended")
   void portInUseIsReportedAndOtherPortsAreReleased() throws IOException {
     for (int port : ports) {
       try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {

@@ -27,6 +27,21 @@ class StartedPartsTest {
   }
 
   @Test
+  void callersCanBeStoppedAheadOfTheOtherParts() {
+    start("system", StopPhase.ACTOR_SYSTEM);
+    start("warm-up", StopPhase.CALLER);
+    assertThat(parts.stopCallers()).isCompleted();
+    assertThat(stopped).containsExactly("warm-up");
+  }
+
+  @Test
+  void partThatStartsAfterShutdownIsStoppedImmediately() throws Exception {
+    stopAll();
+    start("warm-up", StopPhase.CALLER);
+    assertThat(stopped).containsExactly("warm-up");
+  }
+
+  @Test
   void partsStopOnlyOnce() throws Exception {
     start("host", StopPhase.DEFAULT);
     assertThat(parts.stop()).isSameAs(parts.stop());
