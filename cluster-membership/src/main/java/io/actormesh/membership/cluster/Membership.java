@@ -228,23 +228,6 @@ public final class Membership {
   }
 
   /**
-   * Returns a stage that completes once this node is up or weakly up, and fails if the node stops
-   * first.
-   */
-  public CompletionStage<MembershipView> awaitUp() {
-    CompletableFuture<MembershipView> up =
-        awaitView(
-            current ->
-                current
-                    .selfMember()
-                    .map(Member::status)
-                    .filter(MemberStatus::isUpOrWeaklyUp)
-                    .isPresent());
-    system.getWhenTerminated().thenRun(() -> up.completeExceptionally(stoppedBeforeUp()));
-    return up;
-  }
-
-  /**
    * Announces to all nodes that this node accepts no new calls. When the stage completes, every
    * node that confirmed the change has stopped routing calls to this node. Nodes that have not
    * confirmed may still send calls, which must be rejected.
@@ -287,11 +270,5 @@ public final class Membership {
               }
             });
     return result.whenComplete((value, e) -> subscription.close());
-  }
-
-  private static MembershipException stoppedBeforeUp() {
-    return new MembershipException(
-        "The node stopped before it had joined the cluster.",
-        "See the log for the shutdown reason.");
   }
 }

@@ -54,9 +54,8 @@ public final class EndpointDirectory {
   private final ConcurrentMap<String, ExternalRoute> externalRoutes = new ConcurrentHashMap<>();
 
   /** The endpoints that are offered in addition to the registry's, by service name. */
-  private final Map<String, List<Endpoint>> additional = new HashMap<>();
-
   private volatile RegistrySnapshot latest;
+
   private volatile RemoteEndpoints remote = RemoteEndpoints.NONE;
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
@@ -125,17 +124,6 @@ public final class EndpointDirectory {
     return isExternal(service)
         ? requireNonNull(externalRoutes.get(service)).route()
         : route(service);
-  }
-
-  /**
-   * Replaces the endpoints that a mesh service has in addition to those in the registry. Each must
-   * have its own {@linkplain Endpoint#link link}. To preserve the load and ejection state of an
-   * endpoint, pass the same object again, or the result of {@link Endpoint#with}.
-   */
-  public synchronized void setAdditionalEndpoints(String service, List<Endpoint> endpoints) {
-    additional.put(service, List.copyOf(endpoints));
-    endpoints.forEach(endpoint -> endpoint.trackRecord().readySince(TrackRecord.WARM));
-    refresh(route(service), nanoTime.getAsLong());
   }
 
   /** Returns the health of another node, derived from this node's connection to it. */
@@ -229,7 +217,6 @@ public final class EndpointDirectory {
       }
       endpoints.add(endpoint);
     }
-    endpoints.addAll(additional.getOrDefault(route.service(), List.of()));
     boolean singleton = latest.isSingleton(route.service());
     EndpointSet existing = route.endpoints();
     boolean unchanged =

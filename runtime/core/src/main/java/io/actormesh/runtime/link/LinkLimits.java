@@ -54,20 +54,6 @@ public record LinkLimits(
     check("unsentReplyBytes", unsentReplyBytes, KIB, Long.MAX_VALUE / 2);
   }
 
-  /** Returns a copy with the given maximum payload size. */
-  public LinkLimits withMaxPayload(int bytes) {
-    return new LinkLimits(
-        bytes,
-        chunkBytes,
-        Math.max(reassemblyBytes, bytes),
-        creditCalls,
-        creditBytes,
-        waitingCalls,
-        lowWatermark,
-        highWatermark,
-        unsentReplyBytes);
-  }
-
   /**
    * Returns a copy with the given credits per caller and the given maximum number of waiting calls.
    */

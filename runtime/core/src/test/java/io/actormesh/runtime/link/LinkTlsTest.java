@@ -3,8 +3,8 @@ package io.actormesh.runtime.link;
 import static io.actormesh.runtime.link.LinkContract.awaitOutcome;
 import static io.actormesh.runtime.link.LongAwait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.membership.tls.ReloadingCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +28,9 @@ class LinkTlsTest {
   }
 
   @Test
-  void nodesWithSameCaCanCommunicate() throws IOException {
-    try (NettyNode server = node("server", 11, clusterCerts.fromPem(true));
-        NettyNode client = node("client", 12, clusterCerts.fromKeyStore())) {
+  void nodesWithSameCaCanCommunicate() throws Exception {
+    try (NettyNode server = node("server", 11, clusterCerts.tls());
+        NettyNode client = node("client", 12, clusterCerts.tls())) {
       TestCall small = TestCall.echo("secret");
       TestCall large = TestCall.large(500_000);
       client.transport().to(server.peer()).send(small);
@@ -42,16 +42,16 @@ class LinkTlsTest {
   }
 
   @Test
-  void callerWithDifferentCaCannotConnect() throws IOException {
-    try (NettyNode server = node("server", 11, clusterCerts.fromPem(false));
-        NettyNode client = node("client", 12, foreignCerts.fromPem(false))) {
+  void callerWithDifferentCaCannotConnect() throws Exception {
+    try (NettyNode server = node("server", 11, clusterCerts.tls());
+        NettyNode client = node("client", 12, foreignCerts.tls())) {
       assertConnectionFails(server, client);
     }
   }
 
   @Test
-  void serverRejectsUntrustedClientCertificate() throws IOException {
-    try (NettyNode server = node("server", 11, clusterCerts.fromPem(false));
+  void serverRejectsUntrustedClientCertificate() throws Exception {
+    try (NettyNode server = node("server", 11, clusterCerts.tls());
         NettyNode client = node("client", 12, foreignCerts.trusting(clusterCerts))) {
       assertConnectionFails(server, client);
       assertThat(server.handler.calls()).isEmpty();
@@ -59,37 +59,59 @@ class LinkTlsTest {
   }
 
   @Test
-  void serverRejectsPlaintextCaller() throws IOException {
-    try (NettyNode server = node("server", 11, clusterCerts.fromPem(false));
+  void serverRejectsPlaintextCaller() throws Exception {
+    try (NettyNode server = node("server", 11, clusterCerts.tls());
         NettyNode client = new NettyNode("client", 12)) {
       assertConnectionFails(server, client);
     }
   }
 
   @Test
-  void tlsCallerCannotConnectToPlaintextServer() throws IOException {
+  void tlsCallerCannotConnectToPlaintextServer() throws Exception {
     try (NettyNode server = new NettyNode("server", 11);
-        NettyNode client = node("client", 12, clusterCerts.fromPem(false))) {
+        NettyNode client = node("client", 12, clusterCerts.tls())) {
       assertConnectionFails(server, client);
     }
   }
 
   @Test
-  void errorNamesInvalidCertificateFile() throws IOException {
-    Path invalidFile = Files.writeString(folder.resolve("rubbish.pem"), "not a certificate");
-    assertThatThrownBy(() -> LinkTls.fromPem(invalidFile, invalidFile, invalidFile, false))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("rubbish.pem");
+  void invalidCertificateFileIsReportedAndPreviousCertificateStaysInUse(@TempDir Path own)
+      throws Exception {
+    ReloadingCredentials credentials = clusterCerts.copyTo(own).load();
+    try (NettyNode server = node("server", 11, Certificates.tls(credentials));
+        NettyNode client = node("client", 12, clusterCerts.tls())) {
+      Files.writeString(own.resolve("node.pem"), "not a certificate");
+      reload(credentials);
+
+      assertThat(credentials.warnings()).anyMatch(warning -> warning.contains("node.pem"));
+      assertCallSucceeds(server, client);
+    }
   }
 
   @Test
-  void errorNamesKeyStoreIfPasswordIsWrong() {
-    assertThatThrownBy(
-            () ->
-                LinkTls.fromKeyStore(
-                    clusterCerts.keyStore(), "wrong", clusterCerts.keyStore(), "wrong", false))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining(clusterCerts.keyStore().toString());
+  void newConnectionsUseReloadedCertificateAndCa(@TempDir Path own) throws Exception {
+    ReloadingCredentials credentials = clusterCerts.copyTo(own).load();
+    try (NettyNode server = node("server", 11, Certificates.tls(credentials));
+        NettyNode outdated = node("outdated", 12, clusterCerts.tls());
+        NettyNode renewed = node("renewed", 13, foreignCerts.tls())) {
+      foreignCerts.copyTo(own);
+      reload(credentials);
+
+      assertCallSucceeds(server, renewed);
+      assertConnectionFails(server, outdated);
+    }
+  }
+
+  private static void reload(ReloadingCredentials credentials) {
+    // Changed files are loaded only after two polls have seen the same content.
+    credentials.refresh();
+    credentials.refresh();
+  }
+
+  private static void assertCallSucceeds(NettyNode server, NettyNode client) {
+    TestCall call = TestCall.echo("hello");
+    client.transport().to(server.peer()).send(call);
+    awaitOutcome(call, "reply hello");
   }
 
   private static void assertConnectionFails(NettyNode server, NettyNode client) {
