@@ -74,9 +74,7 @@ class MemoryBudgetTest {
             "-XX:MaxDirectMemorySize=128m",
             // All test connections come from one address. Trusting that address exempts them from
             // the per-address limit on new connections.
-            "-Dactormesh.ingress.trusted-proxies=127.0.0.1",
-            // A long GC pause on a busy machine must not be mistaken for a dead peer.
-            "-Dactormesh.link.dead-after=30s");
+            "-Dactormesh.ingress.trusted-proxies=127.0.0.1");
   }
 
   @AfterAll

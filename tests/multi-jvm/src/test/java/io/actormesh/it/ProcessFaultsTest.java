@@ -4,8 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.KeepAliveLoad.Client;
 import io.actormesh.it.KeepAliveLoad.Protocol;
@@ -13,6 +11,7 @@ import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.ServiceEndpoint;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -23,6 +22,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -55,12 +55,7 @@ class ProcessFaultsTest {
     first = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);
-    // The driver uses the default link timeout, because it must detect unresponsive nodes.
-    Config config =
-        ConfigFactory.defaultReference()
-            .withOnlyPath("actormesh.link.dead-after")
-            .withFallback(ConfigFactory.load("it"));
-    driver = Driver.start(mesh, ProbeNode.builder(Driver.NAME), "none", config);
+    driver = Driver.join(mesh);
   }
 
   @AfterAll
@@ -151,37 +146,39 @@ class ProcessFaultsTest {
 
   @Test
   @Order(2)
-  void pausedNodeReceivesNoNewCallsUntilItResumes() throws Exception {
-    ClosedLoopLoad load = ClosedLoopLoad.start(16, ProcessFaultsTest::nonIdempotentCall);
-    awaitServers(load, servers -> servers.size() == 3);
+  void pausedNodeReceivesNoNewCallsAndLosesNone() throws Exception {
+    ClosedLoopLoad nonIdempotent = ClosedLoopLoad.start(16, ProcessFaultsTest::nonIdempotentCall);
+    ClosedLoopLoad idempotent = ClosedLoopLoad.start(16, ProcessFaultsTest::idempotentCall);
+    awaitServers(nonIdempotent, servers -> servers.size() == 3);
 
     long stopped = System.nanoTime();
     third.sigstop();
-    ClosedLoopLoad.pause(Duration.ofMillis(3_500));
-    third.sigcont();
-    awaitServers(load, servers -> servers.contains("third"));
-    List<Sample> samples = load.stop();
+    try {
+      await().until(() -> endpointOn(third).exclusion().contains("silent"));
+      printStats(
+          "SIGSTOP: the node was avoided after %.0f ms", (System.nanoTime() - stopped) / 1e6);
+      assertThat(Stream.generate(ProcessFaultsTest::nonIdempotentCall).limit(16).toList())
+          .allSatisfy(call -> assertThat(call).succeedsWithin(TIMEOUT).isIn("first", "second"));
+      // These calls complete during the pause, so they have been retried on the other nodes.
+      assertThat(failed(idempotent.stop())).isEmpty();
+    } finally {
+      third.sigcont();
+    }
 
-    List<Sample> lost = failed(samples);
-    assertThat(lost).isNotEmpty().allMatch(sample -> sample.outcome().equals("MESH-ENDPOINT-LOST"));
-    double slowest = ClosedLoopLoad.percentile(lost, 1, sample -> sample.endNanos() - stopped);
-    double last = ClosedLoopLoad.percentile(lost, 1, sample -> sample.startNanos() - stopped);
-    printStats(
-        "SIGSTOP: %d calls in flight failed, the last one %.0f ms after the signal;"
-            + " the last call to the paused node started after %.0f ms; %d calls in total",
-        lost.size(), slowest, last, samples.size());
-    assertThat(slowest).isLessThan(3_000);
-    assertThat(last).isLessThan(1_000);
+    awaitServers(nonIdempotent, servers -> servers.contains("third"));
+    assertThat(failed(nonIdempotent.stop())).isEmpty();
+  }
+
+  private static ServiceEndpoint endpointOn(JvmNode node) {
+    return driver.services().lookup("probe").stream()
+        .filter(endpoint -> endpoint.endpoint().startsWith(node.name() + "/"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
   @Order(3)
-  void drainUnderLoadLosesNoCalls(JvmMesh mesh) throws Exception {
-    // No node is paused from here on. On a busy machine, the first relayed calls and HTTP requests
-    // can stall a JVM for longer than the default link timeout, so the new driver has a longer one.
-    driver.drain().toCompletableFuture().get(60, SECONDS);
-    driver = Driver.join(mesh);
-
+  void drainUnderLoadLosesNoCalls() throws Exception {
     ClosedLoopLoad calls = ClosedLoopLoad.start(16, ProcessFaultsTest::relayedCall);
     KeepAliveLoad http =
         KeepAliveLoad.start(
@@ -225,7 +222,10 @@ class ProcessFaultsTest {
     long killed = System.nanoTime();
     // The first node is the oldest, so killing it also kills the node that writes policy changes.
     first.kill9();
-    ClosedLoopLoad.pause(Duration.ofMillis(2_500));
+    await().until(() -> !endpointOn(first).selectable() && endpointOn(first).inFlight() == 0);
+    long avoided = System.nanoTime();
+    // The closed connection has ended the calls, without a timeout or the failure detector.
+    assertThat(endpointOn(first).exclusion()).doesNotContain("silent", "unreachable");
     awaitServers(nonIdempotent, servers -> servers.equals(List.of("second")));
     List<Sample> samples = nonIdempotent.stop();
     List<Sample> idempotentSamples = idempotent.stop();
@@ -249,8 +249,7 @@ class ProcessFaultsTest {
         gap);
     assertThat(lost).isNotEmpty().allMatch(sample -> sample.outcome().equals("MESH-ENDPOINT-LOST"));
     assertThat(failed(idempotentSamples)).isEmpty();
-    assertThat(p99).isLessThan(1_000);
-    assertThat(last).isLessThan(2_000);
+    assertThat(lost).noneMatch(sample -> sample.startNanos() - avoided > 0);
     Http.Response next = Http.put(second.adminUri("/mesh/v1/policies/probe"), "deadline = 7 s");
     printStats("next policy applied %.0f ms after the kill", (System.nanoTime() - killed) / 1e6);
     assertThat(next.status()).as(next.body()).isIn(200, 202);

@@ -8,6 +8,7 @@ import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
 
 import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
+import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
@@ -40,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Flow;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -228,6 +230,19 @@ public final class CallAttempt<C> extends OutboundCall {
   @Override
   public @Nullable String idempotencyKey() {
     return call.idempotency == null ? null : call.idempotency.key();
+  }
+
+  @Override
+  protected boolean canFailOver() {
+    ServiceRoute route = call.target.route();
+    return call.policy.idempotent()
+        && call.history.hasAttemptsLeft(call.policy)
+        && !call.isArgumentConsumed()
+        && !route.isStateful()
+        && Stream.concat(
+                route.endpoints().endpoints().stream().filter(other -> route.canReach(other, call)),
+                route.remoteEndpoints(call).stream())
+            .anyMatch(Endpoint::selectable);
   }
 
   @Override

@@ -230,7 +230,8 @@ public record NodeSettings(
    * @param loops the number of event loops, or 0 for one per CPU core
    * @param connectTimeout the timeout for connecting, including the handshake
    * @param silentAfter how long a peer may be unresponsive before new calls avoid it
-   * @param deadAfter how long a peer may be unresponsive before its in-flight calls fail
+   * @param deadAfter how long a peer may be unresponsive before its in-flight calls fail, or empty
+   *     if they wait for the cluster's failure detector
    * @param creditCalls the flow control limit on a peer's in-flight calls to this node
    * @param creditBytes the flow control limit on a peer's in-flight request bytes to this node
    * @param writeBufferLow the low-water mark, in bytes, at which a connection becomes writable
@@ -248,7 +249,7 @@ public record NodeSettings(
       int loops,
       Duration connectTimeout,
       Duration silentAfter,
-      Duration deadAfter,
+      Optional<Duration> deadAfter,
       int creditCalls,
       long creditBytes,
       int writeBufferLow,

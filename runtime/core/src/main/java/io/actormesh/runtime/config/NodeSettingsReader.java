@@ -215,7 +215,9 @@ final class NodeSettingsReader {
         link.integer("loops", 0, 1024),
         link.duration("connect-timeout", millis(10), seconds(60)),
         link.duration("silent-after", millis(100), seconds(60)),
-        link.duration("dead-after", millis(100), seconds(600)),
+        link.isBlank("dead-after")
+            ? Optional.empty()
+            : Optional.of(link.duration("dead-after", millis(100), seconds(600))),
         link.integer("credit.calls", 1, 1_000_000),
         link.bytes("credit.bytes", 64 * KIB, 4096 * MIB),
         (int) link.bytes("write-buffer.low", 1 * KIB, 256 * MIB),

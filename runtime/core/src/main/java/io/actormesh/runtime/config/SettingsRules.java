@@ -102,7 +102,7 @@ final class SettingsRules {
   private void checkLinkSettings() {
     NodeSettings.Link link = settings.link();
     if (root.isValid("link.dead-after", "link.silent-after")
-        && link.deadAfter().compareTo(link.silentAfter()) < 0) {
+        && link.deadAfter().filter(dead -> dead.compareTo(link.silentAfter()) < 0).isPresent()) {
       root.rejectEither(
           "link.dead-after",
           "link.silent-after",

@@ -2,6 +2,7 @@ package io.actormesh.runtime.link;
 
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.link.SilenceDetector.Liveness;
 import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.ChunkedWrites;
@@ -52,7 +53,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private boolean retiring;
   private boolean draining;
   private boolean closed;
-  private boolean silent;
+  private Liveness liveness = Liveness.ALIVE;
   private long pings;
   private LinkFailure failure = LinkFailure.BROKEN;
   private @Nullable String closeDetail;
@@ -80,6 +81,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   boolean isReady() {
     return credits.isAvailable()
         && !retiring
+        && !isStalled()
         && !closed
         && outbox.isWritable()
         && !definitions.isExhausted();
@@ -121,7 +123,12 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
 
   /** Returns whether nothing has been received from the peer within the silence timeout. */
   boolean isSilent() {
-    return silent;
+    return liveness.isSilent();
+  }
+
+  /** Returns whether new calls are held back, so that they remain unsent if the peer has failed. */
+  boolean isStalled() {
+    return liveness == Liveness.STALLED;
   }
 
   /** Returns the reason in the peer's CLOSE frame, or null if no such frame was received. */
@@ -525,18 +532,28 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       return;
     }
     streams.expireUnread(nowNanos);
-    SilenceDetector.Liveness verdict =
-        detector.evaluate(nowNanos, pausedNanos, outbox.getAndResetFlushed());
-    boolean wasSilent = silent;
-    silent = verdict == SilenceDetector.Liveness.SILENT || verdict == SilenceDetector.Liveness.DEAD;
-    if (silent != wasSilent) {
+    Liveness previous = liveness;
+    liveness = detector.evaluate(nowNanos, pausedNanos, outbox.getAndResetFlushed());
+    if (isSilent() != previous.isSilent()) {
       lane.onSilenceChanged(this);
     }
-    if (verdict == SilenceDetector.Liveness.PING) {
+    if (liveness == Liveness.PING) {
       writer.heartbeat(outbox.nextFrameBuffer(), FrameType.PING, ++pings);
       flush();
-    } else if (verdict == SilenceDetector.Liveness.DEAD) {
+    } else if (liveness == Liveness.DEAD || (isStalled() && lane.isPeerUnreachable())) {
       close(LinkFailure.SILENT, CloseReason.SILENT, lane.describePeer() + " stopped responding");
+    } else if (isStalled() && previous != Liveness.STALLED) {
+      table.forEach(this::failOver);
+    }
+  }
+
+  /** Abandons a call that another endpoint can serve. Other calls keep waiting for the peer. */
+  private void failOver(OutboundCall call) {
+    if (call.canFailOver()) {
+      remove(call);
+      recall(call);
+      CallCompletion.failed(
+          call, LinkFailure.SILENT, call.written, lane.describePeer() + " stopped responding");
     }
   }
 

@@ -17,6 +17,12 @@ public interface Link {
    */
   void recall(OutboundCall call);
 
+  /**
+   * Sets whether the cluster has marked the peer as unreachable. Calls stop waiting for a stalled
+   * peer that is unreachable. A connection on which the peer still responds is not affected.
+   */
+  default void setPeerUnreachable(boolean unreachable) {}
+
   /** Returns the current state of the link. This costs only a volatile read. */
   LinkState state();
 }

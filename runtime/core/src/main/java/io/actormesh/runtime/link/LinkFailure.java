@@ -6,7 +6,7 @@ public enum LinkFailure {
   NOT_CONNECTED,
   /** The connection was lost because the peer's process died or a network error occurred. */
   BROKEN,
-  /** Nothing was received from the peer for longer than {@code link.dead-after}. */
+  /** The peer stopped responding; see {@code link.dead-after}. */
   SILENT,
   /** The peer sent GOAWAY and will not serve the call, or this node closed the link. */
   CLOSED,

@@ -67,6 +67,10 @@ final class LinkLane implements OutboundCallOwner {
     return state;
   }
 
+  boolean isPeerUnreachable() {
+    return link.isPeerUnreachable();
+  }
+
   void dial() {
     execute(dialer::dial);
   }
@@ -208,10 +212,10 @@ final class LinkLane implements OutboundCallOwner {
     if (!canWait()) {
       CallCompletion.failed(call, unusableFailure(), false, unusableDetail());
     } else if (waiting.size() >= context.limits().waitingCalls()) {
-      call.limit = current == null ? null : current.blockingLimit();
+      call.limit = current == null || current.isStalled() ? null : current.blockingLimit();
       CallCompletion.failed(
           call,
-          queueFullFailure(),
+          call.limit == null ? LinkFailure.NOT_CONNECTED : LinkFailure.NO_CREDIT,
           false,
           "Too many calls are waiting to be sent to " + describePeer() + ": " + waiting.size());
     } else {
@@ -231,10 +235,6 @@ final class LinkLane implements OutboundCallOwner {
 
   private String unusableDetail() {
     return "No connection to " + describePeer() + ": " + stateReason;
-  }
-
-  private LinkFailure queueFullFailure() {
-    return current == null ? LinkFailure.NOT_CONNECTED : LinkFailure.NO_CREDIT;
   }
 
   private int maxPayloadBytes() {
@@ -396,6 +396,7 @@ final class LinkLane implements OutboundCallOwner {
       transitionTo(
           silent ? LinkState.SILENT : LinkState.UP,
           silent ? "the peer stopped responding" : "the peer is responding again");
+      flush();
     }
   }
 

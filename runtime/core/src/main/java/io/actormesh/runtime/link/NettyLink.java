@@ -10,6 +10,7 @@ final class NettyLink implements Link {
   private final LinkStateListener listener;
   private final List<LinkLane> lanes;
   private volatile LinkState state = LinkState.CONNECTING;
+  private volatile boolean peerUnreachable;
 
   NettyLink(LinkPeer peer, LinkContext context) {
     this.peer = peer;
@@ -50,6 +51,15 @@ final class NettyLink implements Link {
   @Override
   public void recall(OutboundCall call) {
     laneFor(call).recall(call);
+  }
+
+  @Override
+  public void setPeerUnreachable(boolean unreachable) {
+    peerUnreachable = unreachable;
+  }
+
+  boolean isPeerUnreachable() {
+    return peerUnreachable;
   }
 
   @Override

@@ -79,6 +79,13 @@ public abstract class OutboundCall extends OutboundSlot {
     return null;
   }
 
+  /**
+   * Returns whether the call can be retried on another endpoint even if this attempt has started.
+   */
+  protected boolean canFailOver() {
+    return false;
+  }
+
   /** Returns the baggage propagated with the call, which is empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;

@@ -15,12 +15,19 @@ final class SilenceDetector {
     PING,
     /** Nothing has been received within {@code silentAfter}, so no new calls should be sent. */
     SILENT,
+    /** Nothing has been received within {@code stalledAfter}. The peer is paused or has failed. */
+    STALLED,
     /** Nothing has been received within {@code deadAfter}, so in-flight calls should be failed. */
-    DEAD
+    DEAD;
+
+    boolean isSilent() {
+      return this != ALIVE && this != PING;
+    }
   }
 
   private final long pingNanos;
   private final long silentNanos;
+  private final long stalledNanos;
   private final long deadNanos;
   private boolean dataReceived;
   private long lastReadNanos;
@@ -30,6 +37,7 @@ final class SilenceDetector {
   SilenceDetector(LinkTimes times, long nowNanos, long pausedNanos) {
     pingNanos = times.pingInterval().toNanos();
     silentNanos = times.silentAfter().toNanos();
+    stalledNanos = times.stalledAfter().toNanos();
     deadNanos = times.deadAfter().toNanos();
     lastReadNanos = nowNanos;
     pausedNanosAtLastRead = pausedNanos;
@@ -59,6 +67,9 @@ final class SilenceDetector {
     long silentForNanos = nowNanos - lastReadNanos - (pausedNanos - pausedNanosAtLastRead);
     if (silentForNanos >= deadNanos) {
       return Liveness.DEAD;
+    }
+    if (silentForNanos >= stalledNanos) {
+      return Liveness.STALLED;
     }
     if (silentForNanos >= silentNanos) {
       return Liveness.SILENT;

@@ -4,7 +4,7 @@ package io.actormesh.runtime.link;
 public enum StreamFault {
   /** The connection broke or was closed while the stream was open. */
   LOST(1),
-  /** Nothing was received from the peer for longer than {@code link.dead-after}. */
+  /** The peer stopped responding; see {@code link.dead-after}. */
   SILENT(2),
   /** The peer is draining. The rest of the stream can be requested from another node. */
   DRAINING(3),

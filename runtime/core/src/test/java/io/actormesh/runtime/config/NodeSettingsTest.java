@@ -245,7 +245,7 @@ class NodeSettingsTest {
         "cluster.tls.key-file = /etc/key.pem",
         "nod { name = x }",
         "node.version = 1.2.3.4.5",
-        "link.silent-after = 2 s",
+        "link { silent-after = 2 s, dead-after = 1 s }",
         "cluster.port = 8080",
         "ingress.request-timeout = soon",
         "discovery.method = seeds",

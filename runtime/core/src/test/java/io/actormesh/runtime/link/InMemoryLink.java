@@ -303,8 +303,7 @@ final class InMemoryLink implements Link {
       detector.onDataReceived();
     }
     SilenceDetector.Liveness liveness = detector.evaluate(network.ticker().nowNanos(), 0, true);
-    boolean silent =
-        liveness == SilenceDetector.Liveness.SILENT || liveness == SilenceDetector.Liveness.DEAD;
+    boolean silent = liveness.isSilent();
     if (server != null) {
       transitionTo(
           silent ? LinkState.SILENT : LinkState.UP,

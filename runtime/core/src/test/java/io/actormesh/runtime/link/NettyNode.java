@@ -21,6 +21,7 @@ final class NettyNode implements AutoCloseable {
           Duration.ofMillis(100),
           Duration.ofSeconds(1),
           Duration.ofSeconds(2),
+          Duration.ofSeconds(2),
           Duration.ofSeconds(10),
           Duration.ofMillis(10),
           Duration.ofMillis(100));

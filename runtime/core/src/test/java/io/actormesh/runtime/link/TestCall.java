@@ -28,6 +28,7 @@ public final class TestCall extends OutboundCall {
   private @Nullable String identity;
   private Baggage baggage = Baggage.EMPTY;
   private int client;
+  private boolean canFailOver;
   private @Nullable String entityKey;
   private Flow.@Nullable Publisher<ByteBuf> argument;
   private String caller = "tester";
@@ -77,6 +78,16 @@ public final class TestCall extends OutboundCall {
   TestCall forClient(int hash) {
     client = hash;
     return this;
+  }
+
+  TestCall withAnotherEndpoint() {
+    canFailOver = true;
+    return this;
+  }
+
+  @Override
+  protected boolean canFailOver() {
+    return canFailOver;
   }
 
   TestCall forKey(String key) {

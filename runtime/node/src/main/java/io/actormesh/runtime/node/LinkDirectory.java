@@ -62,8 +62,8 @@ final class LinkDirectory {
   }
 
   /**
-   * Closes the links to nodes that have left the cluster, and opens links to new nodes that host
-   * keyed services.
+   * Closes the links to nodes that have left the cluster, passes the reachability of the other
+   * nodes to their links, and opens links to new nodes that host keyed services.
    */
   void onRegistryChanged(RegistrySnapshot snapshot) {
     for (NodeId node : openLinks.keySet()) {
@@ -71,6 +71,8 @@ final class LinkDirectory {
         close(node);
       }
     }
+    openLinks.forEach(
+        (node, open) -> open.link().setPeerUnreachable(snapshot.unreachable().contains(node)));
     unusableSinceNanos.keySet().retainAll(snapshot.entries().keySet());
     endpoints.routes().stream().filter(ServiceRoute::isKeyed).forEach(this::preconnect);
   }

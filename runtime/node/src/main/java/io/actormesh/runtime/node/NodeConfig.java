@@ -131,8 +131,9 @@ final class NodeConfig {
         .withPort(link.bindPort())
         .withConnections(link.connections())
         .withTimes(
-            LinkTimes.DEFAULT
-                .withSilence(link.silentAfter(), link.deadAfter())
+            link.deadAfter()
+                .map(dead -> LinkTimes.DEFAULT.withSilence(link.silentAfter(), dead))
+                .orElseGet(() -> LinkTimes.DEFAULT.withSilence(link.silentAfter()))
                 .withConnectTimeout(link.connectTimeout()))
         .withLimits(
             new LinkLimits(
