@@ -4,9 +4,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,11 +18,18 @@ import org.junit.jupiter.api.Test;
  * partitions.
  */
 @MeshTest(nodes = 3)
+@Tag("extended")
 class MeshNetworkTest {
 
+  private static final ServiceContract<Greeter.Command> ON_LAST_NODE =
+      ServiceContract.of("last", Greeter.Command.class);
+
   @EachNode
-  static void node(io.actormesh.runtime.node.MeshNodeBuilder node) {
+  static void node(MeshNodeBuilder node, int index) {
     node.host(Greeter.CONTRACT, Greeter::create);
+    if (index == 2) {
+      node.host(ON_LAST_NODE, Greeter::create);
+    }
   }
 
   private static String greet(MeshNode from) throws Exception {
@@ -64,6 +75,10 @@ class MeshNetworkTest {
   @Test
   void pausedNodeIsExcludedUntilItResumes(MeshCluster mesh) throws Exception {
     MeshNode paused = mesh.node(2);
+    // This call opens the link. Without it, only the cluster would notice the pause, just before it
+    // removes the node.
+    mesh.awaitVisible("greeter", 3);
+    assertThat(greetLastNode(mesh)).succeedsWithin(20, SECONDS);
 
     mesh.pause(paused);
 
@@ -71,10 +86,16 @@ class MeshNetworkTest {
         .atMost(Duration.ofSeconds(10))
         .until(() -> MembershipViews.checkInstances(mesh.node(0), "greeter", 2).isEmpty());
     assertThat(greet(mesh.node(0))).contains("Ann");
+    CompletableFuture<Greeter.Greeting> waiting = greetLastNode(mesh);
     mesh.resume(paused);
+    assertThat(waiting).succeedsWithin(20, SECONDS);
     mesh.awaitVisible("greeter", 3);
     mesh.awaitMembers(3);
     assertThat(greet(paused)).contains("Ann");
+  }
+
+  private static CompletableFuture<Greeter.Greeting> greetLastNode(MeshCluster mesh) {
+    return mesh.node(0).client(ON_LAST_NODE).ask(replyTo -> new Greeter.Greet("Ann", replyTo));
   }
 
   @Test
