@@ -41,6 +41,12 @@
       <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- WildcardImportTest compares our type names with those of this module too. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
