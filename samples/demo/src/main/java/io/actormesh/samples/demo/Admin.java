@@ -52,6 +52,15 @@ final class Admin {
         .orElse("");
   }
 
+  /** Returns whether all consumers and views have processed all events. */
+  boolean hasNoPendingEvents(Node node) {
+    return get(node.admin().resolve("/mesh/v1/consumers"))
+        .filter(
+            page ->
+                page.findValues("pendingEvents").stream().allMatch(count -> count.asLong() == 0))
+        .isPresent();
+  }
+
   /** Returns the number of open streams of a service on each node. */
   Map<String, Long> openStreams(Node node, String service) {
     Map<String, Long> open = new HashMap<>();

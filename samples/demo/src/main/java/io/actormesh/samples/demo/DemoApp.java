@@ -69,7 +69,7 @@ public final class DemoApp {
     Scenario audit = new AuditScenario();
     List<Scenario> scenarios = new ArrayList<>();
     scenarios.add(new JoinScenario(nodes.subList(0, FIRST_NODES)));
-    scenarios.add(new WarmUpScenario());
+    scenarios.add(new WarmUpScenario("Warm up", "the JVMs"));
     scenarios.add(
         new SteadyScenario(
             "Measure latency",
@@ -89,8 +89,9 @@ public final class DemoApp {
       scenarios.add(new VersionScenario(added));
     }
     scenarios.add(new OverloadScenario());
+    scenarios.add(new WarmUpScenario("Warm up again", "the restarted JVMs"));
     scenarios.add(
-        new SteadyScenario("Measure latency again", "The restarted JVMs are still warming up."));
+        new SteadyScenario("Measure latency again", "The load is the same as before the faults."));
     scenarios.add(audit);
     return scenarios;
   }

@@ -31,6 +31,11 @@ final class SteadyScenario implements Scenario {
     mesh.traffic().resume();
     mesh.pause(DURATION);
     Window window = mesh.traffic().pause();
-    return new Result(window.latency() + "; " + window.failed(), List.of(), List.of());
+    String rate =
+        window.successesPerSecond() + " of " + Traffic.REQUESTS_PER_SECOND + " requests per second";
+    return new Result(
+        window.latency() + " at " + rate + "; " + window.failed(),
+        List.of("The shop served " + rate + "."),
+        List.of());
   }
 }

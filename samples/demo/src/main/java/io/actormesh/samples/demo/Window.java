@@ -68,6 +68,13 @@ record Window(List<Outcome> outcomes) {
     return String.format(Locale.ROOT, "%,d of %,d requests failed", failures().size(), requests());
   }
 
+  /** Returns the rate of successful requests between the first request and the last response. */
+  long successesPerSecond() {
+    long first = outcomes.stream().mapToLong(Outcome::startNanos).min().orElse(0);
+    long last = outcomes.stream().mapToLong(Outcome::endNanos).max().orElse(0);
+    return last == first ? 0 : Math.round((requests() - failures().size()) * 1e9 / (last - first));
+  }
+
   /** Returns a phrase such as "median 1.2 ms, p99 8.0 ms". */
   String latency() {
     return "median " + Text.millis(percentile(0.5)) + ", p99 " + Text.millis(percentile(0.99));

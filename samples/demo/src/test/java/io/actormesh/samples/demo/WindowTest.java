@@ -35,6 +35,18 @@ class WindowTest {
   }
 
   @Test
+  void rateCountsOnlySuccessesAndIncludesTheWaitForTheLastResponse() {
+    Window window =
+        Window.of(
+            List.of(
+                outcome(1, 100, 110, Kind.SUCCEEDED),
+                outcome(2, 110, 120, Kind.LOST),
+                outcome(3, 120, 600, Kind.SUCCEEDED)));
+    assertThat(window.successesPerSecond()).isEqualTo(4);
+    assertThat(Window.of(List.of()).successesPerSecond()).isZero();
+  }
+
+  @Test
   void failuresAreCountedByCode() {
     Window window =
         Window.of(
