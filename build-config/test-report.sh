@@ -28,6 +28,17 @@ format_counts() { # <tests> <failures> <errors> <skipped>
   printf '%d passed, %d failed, %d skipped' $(($1 - $2 - $3 - $4)) $(($2 + $3)) "$4"
 }
 
+# Succeeds if Surefire has reported a failed test, or a test JVM that crashed or timed out and therefore wrote no report.
+tests_failed() { # <log>
+  grep -q -E '^\[[^]]*\] \[ERROR\] (Tests run:|There are test failures|There was a timeout)|SurefireBooterForkException' "$1"
+}
+
+# Prints one line for each program or system feature that the class Prerequisites has reported as missing.
+print_missing_prerequisites() {
+  find . -name node_modules -prune -o -path '*/target/surefire-reports/*-output.txt' \
+    -exec sed -n 's/^Missing prerequisite: \(.*\)/Did not run the tests that need \1./p' {} + | sort -u
+}
+
 # Prints Surefire's list of failed tests for each module, then the errors that failed the build.
 print_failures() { # <log>
   echo
@@ -37,6 +48,7 @@ print_failures() { # <log>
     /\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$/ { listing = 0 }
     /\[ERROR\] To see the full stack trace/ { exit }
     listing && (thread ~ /^\[mvn-builder/ || line == $0) && line != "" { print line; next }
+    /^Crashed tests:/ && (getline) > 0 && !crashed[$0]++ { print "The test JVM crashed in " $0 }
     /\[WARNING\] .*\.java:\[[0-9]+/ || thread == "[main]" && /\[ERROR\] ./ { print line }
   ' "$1" | cut -c1-400 | sed -n 1,200p
   echo

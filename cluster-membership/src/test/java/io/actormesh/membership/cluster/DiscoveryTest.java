@@ -14,6 +14,7 @@ import io.actormesh.membership.formation.BootstrapRoute;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests cluster formation through service discovery. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class DiscoveryTest {
 
   /** The resource lock that prevents CPU-intensive tests from running concurrently. */
@@ -168,6 +170,7 @@ class DiscoveryTest {
   }
 
   private void formByAddressRecords() throws IOException {
+    Prerequisites.requireLoopbackRange();
     DnsServer dns = dns();
     int admin = UnusedPorts.next();
     String discovery = "method = dns, name = mesh.test, contact-port = " + admin + nameserver(dns);

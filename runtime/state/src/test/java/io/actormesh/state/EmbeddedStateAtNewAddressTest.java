@@ -1,22 +1,24 @@
 package io.actormesh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class EmbeddedStateAtNewAddressTest {
 
   private final int port = UnusedPorts.next();
@@ -25,8 +27,7 @@ class EmbeddedStateAtNewAddressTest {
 
   @Test
   void unnamedNodeReusesItsDatabaseAfterAddressChange() {
-    assumeTrue(
-        System.getProperty("os.name").equals("Linux"), "requires the loopback addresses 127.0.0.x");
+    Prerequisites.requireLoopbackRange();
 
     assertThat(appendAt("127.0.0.2")).isEqualTo(1);
     assertThat(appendAt("127.0.0.3")).isEqualTo(2);

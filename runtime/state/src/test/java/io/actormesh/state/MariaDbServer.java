@@ -3,9 +3,9 @@ package io.actormesh.state;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class MariaDbServer {
    */
   static MariaDbServer start() throws IOException, InterruptedException {
     Optional<Path> program = InstalledServers.findExecutable("mariadbd", "mariadb/usr/sbin");
-    assumeTrue(program.isPresent(), "MariaDB is not installed");
+    Prerequisites.require(program.isPresent(), "MariaDB");
     Path folder = Files.createTempDirectory("mariadb");
     int port = UnusedPorts.next();
     ProcessBuilder command =

@@ -3,7 +3,6 @@ package io.actormesh.state;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.state.EventSource;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.Cart.AddItem;
 import io.actormesh.state.Cart.Contents;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class PgBouncerTest {
   @Test
   void allEventsAreStoredAndConsumedWithTransactionPooling() throws Exception {
     Optional<Path> program = InstalledServers.findExecutable("pgbouncer", "pgbouncer/usr/sbin");
-    assumeTrue(program.isPresent(), "PgBouncer is not installed");
+    Prerequisites.require(program.isPresent(), "PgBouncer");
     try (PostgresServer database = PostgresServer.start()) {
       database.execute(fromPage("```sql\n(ALTER ROLE [^`]+)```"));
       int port = UnusedPorts.next();

@@ -3,8 +3,8 @@ package io.actormesh.state;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.File;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class PostgresServer implements AutoCloseable {
    */
   public static PostgresServer start() throws IOException, InterruptedException {
     Optional<Path> bin = findBinDirectory();
-    assumeTrue(bin.isPresent(), "PostgreSQL is not installed");
+    Prerequisites.require(bin.isPresent(), "PostgreSQL");
     PostgresServer server = new PostgresServer(bin.orElseThrow(), newFolder(), UnusedPorts.next());
     server.runAndWait(
         "initdb", "-D", server.data(), "-U", "shop", "-A", "trust", "-E", "UTF8", "-N");

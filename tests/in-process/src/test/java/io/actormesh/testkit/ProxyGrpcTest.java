@@ -3,7 +3,6 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.grpc.GrpcHeaders;
@@ -18,6 +17,7 @@ import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.link.http.UpstreamSettings;
 import io.actormesh.test.GrpcInterop;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.reactivestreams.Subscriber;
 
 /** Tests the ingress's routes to external gRPC services. */
+@Tag("extended")
 class ProxyGrpcTest {
 
   private static final String CONFIG =
@@ -227,9 +228,8 @@ class ProxyGrpcTest {
   }
 
   @Test
-  @Tag("extended")
   void passesTheOfficialInteropCases() throws Exception {
-    assumeTrue(GrpcInterop.isInstalled(), "gRPC's interop client and server are not installed");
+    Prerequisites.require(GrpcInterop.isInstalled(), "gRPC's interop tests");
     int port = UnusedPorts.next();
     String config =
         """

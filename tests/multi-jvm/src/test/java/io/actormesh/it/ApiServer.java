@@ -3,9 +3,9 @@ package io.actormesh.it;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -77,10 +77,10 @@ final class ApiServer implements AutoCloseable {
    * installed.
    */
   static ApiServer start(Path folder) throws IOException, GeneralSecurityException {
-    assumeTrue(
+    Prerequisites.require(
         Stream.of("etcd", "kube-apiserver", "kubectl")
             .allMatch(name -> findProgram(name).isPresent()),
-        "kube-apiserver, kubectl or etcd is not installed");
+        "kube-apiserver, kubectl and etcd");
     ApiServer server = new ApiServer(folder);
     try {
       await().atMost(START_TIMEOUT).pollInterval(Duration.ofMillis(100)).until(server::isReady);
@@ -122,7 +122,7 @@ final class ApiServer implements AutoCloseable {
 
   /** Runs Helm as the administrator. Skips the test if Helm is not installed. */
   void helm(String... args) throws IOException {
-    assumeTrue(findProgram("helm").isPresent(), "helm is not installed");
+    Prerequisites.require(findProgram("helm").isPresent(), "Helm");
     Path output = Files.createTempFile(folder, "helm", "");
     List<String> command = new ArrayList<>(List.of(args));
     command.add("--kube-apiserver=https://127.0.0.1:" + port);

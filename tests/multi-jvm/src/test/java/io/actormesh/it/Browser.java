@@ -1,7 +1,5 @@
 package io.actormesh.it;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
@@ -11,12 +9,14 @@ import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,14 +26,14 @@ import java.util.TreeSet;
  */
 final class Browser implements AutoCloseable {
 
-  private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
+  private static final List<String> EXECUTABLES =
+      List.of("chromium", "chromium-browser", "google-chrome");
   private static final Path SCREENSHOTS = Path.of("target", "pictures");
   private static final double TIMEOUT_MILLIS = 30_000;
   private static final int PHONE_WIDTH_THRESHOLD = 600;
 
   private static final List<String> ARGUMENTS =
       List.of(
-          "--no-sandbox",
           "--disable-gpu",
           "--disable-quic",
           "--no-first-run",
@@ -48,28 +48,30 @@ final class Browser implements AutoCloseable {
   private final List<String> errors = new ArrayList<>();
   private final Set<String> hosts = new TreeSet<>();
 
-  private Browser(Playwright playwright) {
+  private Browser(Playwright playwright, Path executable) {
     this.playwright = playwright;
     this.chromium =
         playwright
             .chromium()
             .launch(
                 new LaunchOptions()
-                    .setExecutablePath(CHROMIUM)
+                    .setExecutablePath(executable)
                     .setHeadless(true)
                     .setArgs(ARGUMENTS));
   }
 
   /** Starts the browser. Skips the test if Chromium is not installed. */
   static Browser open() {
-    assumeTrue(
-        Files.isExecutable(CHROMIUM),
-        "Chromium not found at " + CHROMIUM + "; install the chromium package");
+    Optional<Path> executable =
+        EXECUTABLES.stream()
+            .flatMap(name -> InstalledServers.findExecutable(name, "chromium").stream())
+            .findFirst();
+    Prerequisites.require(executable.isPresent(), "Chromium");
     Playwright playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
-    return new Browser(playwright);
+    return new Browser(playwright, executable.orElseThrow());
   }
 
   /**

@@ -11,6 +11,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.OpenSsl;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.io.IOException;
@@ -117,6 +118,7 @@ class ClusterFailoverTest {
   @Test
   @Timeout(value = 4, unit = TimeUnit.MINUTES)
   void hostNameOfRemoteIngressIsResolvedAgain() throws Exception {
+    Prerequisites.requireLoopbackRange();
     prepareWest("DNS:west.test");
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 west.test\n");
     try (JvmMesh east = JvmMesh.of(ProbeNode.class, 1);

@@ -3,12 +3,12 @@ package io.actormesh.it;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -46,7 +46,7 @@ final class ConsulAgent implements AutoCloseable {
   private @Nullable Process process;
 
   private ConsulAgent(Path parent, String... mode) throws IOException {
-    assumeTrue(binary().isPresent(), "Consul is not installed");
+    Prerequisites.require(binary().isPresent(), "Consul");
     this.folder = Files.createTempDirectory(parent, "consul");
     this.mode = List.of(mode);
     Files.writeString(folder.resolve("ports.hcl"), ports());

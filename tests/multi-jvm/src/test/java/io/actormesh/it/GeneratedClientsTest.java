@@ -3,7 +3,6 @@ package io.actormesh.it;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Prerequisites;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -90,7 +90,6 @@ class GeneratedClientsTest {
   }
 
   @Test
-  @Tag("soak")
   void typeScriptClientFromOpenapiTypescriptWorks() throws Exception {
     Path work = folder.resolve("typescript");
     Files.createDirectories(work);
@@ -115,9 +114,8 @@ class GeneratedClientsTest {
 
   private static List<String> runJavaClient(String version) throws Exception {
     Path generator = GENERATORS.resolve("openapi-generator-cli-" + version + ".jar");
-    assumeThat(generator)
-        .as("the generator; run 'mvn process-test-resources' to download it")
-        .exists();
+    Prerequisites.require(
+        Files.exists(generator), "OpenAPI Generator " + version + ", which Maven downloads");
     Path generated = folder.resolve("java-" + version);
     run(
         folder,

@@ -1,11 +1,11 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -114,7 +114,7 @@ class HelmChartTest {
   private static Manifests render(String release, List<String> values)
       throws IOException, InterruptedException {
     Optional<Path> helm = InstalledServers.findExecutable("helm", "kubernetes/bin");
-    assumeTrue(helm.isPresent(), "helm is not installed");
+    Prerequisites.require(helm.isPresent(), "Helm");
     List<String> command = new ArrayList<>(List.of(helm.get().toString(), "template", release));
     command.add(Path.of("../..", "deploy", "helm").toString());
     command.addAll(GREETER);

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -134,6 +134,7 @@ class ProxiesTest {
   @ParameterizedTest
   @ValueSource(strings = {"send-proxy", "send-proxy-v2"})
   void haproxyPassesTheClientAddressWithTheProxyProtocol(String version) throws Exception {
+    Prerequisites.requireLoopbackRange();
     runHaproxy(
         documentedConfig("## PROXY protocol.*?```haproxy").replace("send-proxy-v2", version));
 
@@ -218,7 +219,7 @@ class ProxiesTest {
   private void run(String name, String... arguments) throws IOException {
     Path program =
         InstalledServers.findExecutable(name, "proxies/usr/sbin").orElse(Path.of("missing"));
-    assumeTrue(Files.isExecutable(program), name + " is not installed");
+    Prerequisites.require(Files.isExecutable(program), name);
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =

@@ -2,9 +2,9 @@ package io.actormesh.it;
 
 import static io.actormesh.it.NamespacedMesh.ARCHIVES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.it.Fault.Kind;
+import io.actormesh.test.Prerequisites;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -39,7 +39,6 @@ class RealNetworkTest {
     assertThat(Files.readString(folder.resolve("node-0.log"))).contains("Not forming a new mesh");
   }
 
-  @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void mutuallyUnreachableNodesAreRemovedOnlyOnce() throws Exception {
@@ -48,6 +47,12 @@ class RealNetworkTest {
       assertThat(Files.readString(folder.resolve(log)))
           .containsOnlyOnce("terminated because it was removed");
     }
+  }
+
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  void oneWayPacketLossNeverCausesDuplicateExecution() throws Exception {
+    run(3, List.of(new Fault(Kind.ONE_WAY, 0, 1, Duration.ofSeconds(3))));
   }
 
   @Tag("soak")
@@ -61,8 +66,8 @@ class RealNetworkTest {
   }
 
   private void run(int nodes, List<Fault> faults) throws Exception {
-    assumeTrue(
-        canCreateNamespaces(), "Network namespaces require Linux, root privileges, ip and unshare");
+    Prerequisites.require(
+        canCreateNamespaces(), "network namespaces (Linux, root, ip and unshare)");
     List<String> command = new ArrayList<>(NodeNetwork.isolated());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-D" + ARCHIVES + "=" + System.getProperty(ARCHIVES, ""));

@@ -3,7 +3,6 @@ package io.actormesh.it;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -55,7 +55,7 @@ class RestartAtNewAddressTest {
 
   @BeforeEach
   void assumeMultipleLoopbackAddresses() {
-    assumeTrue(System.getProperty("os.name").equals("Linux"), "requires the addresses 127.0.0.x");
+    Prerequisites.requireLoopbackRange();
   }
 
   @AfterEach

@@ -1,9 +1,9 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * shell completion.
  */
 @MeshTest(nodes = 1)
+@Tag("extended")
 class ShippedMeshctlTest {
 
   private static final Path JAR = Path.of("../..", "tools", "cli", "target", "meshctl.jar");
@@ -38,7 +40,7 @@ class ShippedMeshctlTest {
 
   @BeforeEach
   void address(MeshCluster mesh) {
-    assumeTrue(Files.exists(JAR), JAR + " does not exist; package the cli module first");
+    Prerequisites.require(Files.exists(JAR), "meshctl.jar, which mvn package builds");
     address = "127.0.0.1:" + mesh.node(0).adminPort();
   }
 

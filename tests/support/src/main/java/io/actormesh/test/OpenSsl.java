@@ -1,7 +1,6 @@
 package io.actormesh.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +35,7 @@ public record OpenSsl(Path folder) {
     boolean installed =
         Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
             .anyMatch(directory -> Files.isExecutable(Path.of(directory, "openssl")));
-    assumeTrue(installed, "Skipped because openssl is not installed");
+    Prerequisites.require(installed, "openssl");
     return new OpenSsl(folder);
   }
 

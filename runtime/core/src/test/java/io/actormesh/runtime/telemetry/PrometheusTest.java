@@ -1,11 +1,11 @@
 package io.actormesh.runtime.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.telemetry.prometheus.MetricsExposition;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
 import io.actormesh.test.ManualTicker;
+import io.actormesh.test.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -80,7 +80,7 @@ class PrometheusTest {
   @Test
   @Tag("extended")
   void metricsPassPromtoolLint() throws Exception {
-    assumeTrue(isPromtoolInstalled(), "promtool is not installed: the metrics are not linted");
+    Prerequisites.require(isPromtoolInstalled(), "promtool");
     Process promtool =
         new ProcessBuilder("promtool", "check", "metrics").redirectErrorStream(true).start();
     promtool.getOutputStream().write(exporter.scrape("").text().getBytes(StandardCharsets.UTF_8));

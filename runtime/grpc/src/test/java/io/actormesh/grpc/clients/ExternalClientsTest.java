@@ -1,10 +1,10 @@
 package io.actormesh.grpc.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -156,7 +156,7 @@ class ExternalClientsTest {
 
   private static String grpcurl(String data, String... arguments) throws Exception {
     Optional<Path> program = InstalledServers.findExecutable("grpcurl", "grpcurl/bin");
-    assumeTrue(program.isPresent(), "grpcurl is not installed; ./test --all installs it");
+    Prerequisites.require(program.isPresent(), "grpcurl");
     List<String> command = new ArrayList<>(List.of(program.orElseThrow().toString(), "-plaintext"));
     if (!data.isEmpty()) {
       command.addAll(List.of("-d", data));
@@ -185,8 +185,7 @@ class ExternalClientsTest {
 
   private static ClientProcess node(String mode) throws IOException {
     Path modules = InstalledServers.cache().resolve("node-grpc/node_modules");
-    assumeTrue(
-        Files.isDirectory(modules), "gRPC for Node.js is not installed; ./test --all installs it");
+    Prerequisites.require(Files.isDirectory(modules), "gRPC for Node.js");
     ProcessBuilder command =
         new ProcessBuilder(
             "node",

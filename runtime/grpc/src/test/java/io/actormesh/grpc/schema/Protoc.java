@@ -3,11 +3,11 @@ package io.actormesh.grpc.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.actormesh.test.Prerequisites;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -27,10 +27,7 @@ public final class Protoc {
 
   /** Skips the test on a platform for which the build does not download protoc. */
   public static void assumeAvailable() {
-    assumeTrue(
-        System.getProperty("os.name").equals("Linux")
-            && System.getProperty("os.arch").equals("amd64"),
-        "protoc is downloaded only for x86-64 Linux");
+    Prerequisites.requireLinuxOnAmd64("protoc");
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.actormesh.grpc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.test.GrpcInterop;
+import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.MeshCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ class InteropTest {
 
   @Test
   void passesTheOfficialInteropCases() throws Exception {
-    assumeTrue(GrpcInterop.isInstalled(), "gRPC's interop client is not installed");
+    Prerequisites.require(GrpcInterop.isInstalled(), "gRPC's interop tests");
     List<String> cases = new ArrayList<>(GrpcInterop.CASES);
     cases.addAll(GrpcInterop.PROBING_CASES);
     String config = InteropService.ENABLED + " = on, actormesh.ingress.max-body = 16 MiB";

@@ -3,12 +3,12 @@ package io.actormesh.runtime.ingress;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.memory.ResourceLimits;
+import io.actormesh.test.Prerequisites;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Tests the limit on idle connections, their memory footprint, and the order in which they are
  * evicted.
  */
+@Tag("extended")
 class IdleConnectionsTest {
 
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n\r\n";
@@ -36,9 +38,8 @@ class IdleConnectionsTest {
   @Test
   @Timeout(240) // Opening and closing 10,000 connections takes almost a minute on two idle CPUs.
   void tenThousandIdleConnectionsDoNotBlockOtherClients(TestReporter reporter) throws Exception {
-    assumeTrue(
-        fileDescriptors() >= CONNECTION_COUNT + 1500,
-        "needs ulimit -n " + (CONNECTION_COUNT + 1500));
+    Prerequisites.require(
+        fileDescriptors() >= CONNECTION_COUNT + 1500, "ulimit -n " + (CONNECTION_COUNT + 1500));
     try (IngressFixture ingress = new IngressFixture(withMaxConnections(16_384))) {
       ingress.gateway.replyWith(new Shop.Order(1, List.of()));
       assertThat(ingress.send(ingress.request("GET", "/orders/1")).statusCode()).isEqualTo(200);

@@ -10,6 +10,7 @@ import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.RawHttp;
 import io.actormesh.runtime.ingress.Shop;
 import io.actormesh.runtime.ingress.SlowClientsTest;
+import io.actormesh.test.Prerequisites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * 10, the ingress admits only one connection per second from a client that already has 10 new,
  * mostly unused connections.
  */
+@Tag("extended")
 class ConnectionAdmissionTest {
 
   private static final String GET = RawHttp.head("GET /orders/1 HTTP/1.1", "Host: a");
@@ -139,6 +142,7 @@ class ConnectionAdmissionTest {
   }
 
   private static RawHttp connectFrom(String address, IngressFixture ingress) throws IOException {
+    Prerequisites.requireLoopbackRange();
     try {
       return new RawHttp(
           new Socket(

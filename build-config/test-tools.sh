@@ -1,0 +1,154 @@
+# Fetches the programs that the tests of ./test --all need. Source this file after needs.sh.
+#
+# Each need_ function fails if it cannot provide its program. The tests check their own prerequisites, so they are then
+# skipped, or fail in CI. Bash ignores "set -e" in a function whose status is tested, so every step is checked.
+
+is_root() { [ "$(id -u)" -eq 0 ]; }
+
+has() {
+  local program
+  for program in "$@"; do command -v "$program" >/dev/null || return; done
+}
+
+# Usage: install_package <Debian package>
+install_package() {
+  is_debian && is_root && refresh_packages || return
+  echo "Installing $1"
+  DEBIAN_FRONTEND=noninteractive quietly "$cache/apt.log" apt-get install -y --no-install-recommends "$1"
+}
+
+# Extracts Debian packages without installing them, because that would start their servers.
+# Usage: unpack <cache directory> <argument of apt-get download>...
+unpack() {
+  local folder=$cache/$1 package
+  [ ! -d "$folder" ] || return 0
+  is_debian && rm -rf "$folder.new" && mkdir -p "$folder.new" || return
+  ! is_root || refresh_packages || return
+  echo "Fetching $1"
+  shift
+  (cd "$folder.new" && quietly "$cache/apt.log" apt-get download "$@") || return
+  for package in "$folder".new/*.deb; do dpkg -x "$package" "$folder.new" && rm "$package" || return; done
+  mv "$folder.new" "$folder"
+}
+
+# Usage: from_conda <cache directory> <package>...
+from_conda() {
+  local folder=$cache/$1
+  has micromamba || return
+  echo "Fetching $1"
+  shift
+  rm -rf "$folder"
+  quietly "$folder.log" micromamba create -y -p "$folder" --override-channels -c conda-forge "$@"
+}
+
+need_openssl() { has openssl || install_package openssl; }
+
+need_chromium() { has chromium || has chromium-browser || has google-chrome || install_package chromium; }
+
+need_iproute2() { has ip || install_package iproute2; }
+
+need_promtool() {
+  PATH=$PATH:$cache/prometheus/usr/bin
+  has promtool || unpack prometheus prometheus
+}
+
+# The last Debian release that included Consul is bullseye, so the package comes from that suite of this machine's mirror.
+need_consul() {
+  PATH=$PATH:$cache/consul/usr/bin
+  ! has consul || return 0
+  is_debian || return
+  ! is_root || refresh_packages || return
+  local mirror apt=$cache/apt-bullseye keys=/usr/share/keyrings/debian-archive-keyring.gpg
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Label: Debian' 'Component: main' | sed -n 1p)
+  [ -n "$mirror" ] && mkdir -p "$apt/lists/partial" "$apt/cache/archives/partial" || return
+  echo "deb $([ ! -e $keys ] || echo "[signed-by=$keys]") $mirror bullseye main" >"$apt/sources.list"
+  local options=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists"
+    -o "Dir::Cache=$apt/cache" -o Dir::Etc::preferences=- -o Dir::Etc::preferencesparts=- -o APT::Sandbox::User=)
+  quietly "$cache/apt.log" apt-get "${options[@]}" update && unpack consul "${options[@]}" consul && rm -rf "$apt"
+}
+
+need_proxies() {
+  has nginx haproxy || unpack proxies nginx haproxy liblua5.3-0 libopentracing-c-wrapper0 libopentracing1
+}
+
+need_pgbouncer() { has pgbouncer || unpack pgbouncer pgbouncer libc-ares2 libevent-2.1-7; }
+
+need_mariadb() {
+  local aio=libaio1
+  # Debian 13 renamed this library.
+  ! apt-cache show libaio1t64 >/dev/null 2>&1 || aio=libaio1t64
+  has mariadbd || unpack mariadb mariadb-server-core "$aio" libnuma1 liburing2
+}
+
+need_postgresql() {
+  local bin
+  for bin in "$cache"/postgresql/bin /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
+  has initdb || from_conda postgresql postgresql=17
+}
+
+need_kubernetes() {
+  PATH=$PATH:$cache/kubernetes/bin
+  ! has kube-apiserver kubectl etcd helm || return 0
+  [ "$(uname -sm)" = "Linux x86_64" ] &&
+    from_conda kubernetes kubernetes-server=1.34 kubernetes-client=1.34 etcd=3.4 kubernetes-helm=4
+}
+
+need_grpcurl() {
+  PATH=$PATH:$cache/grpcurl/bin
+  has grpcurl || from_conda grpcurl grpcurl=1.9
+}
+
+# Installs the gRPC libraries that build-config/node-grpc pins, and puts them on the NODE_PATH of Node.js programs.
+need_node_grpc() {
+  local pinned folder=$cache/node-grpc
+  pinned=$(dirname "${BASH_SOURCE[0]}")/node-grpc
+  export NODE_PATH=$folder/node_modules${NODE_PATH:+:$NODE_PATH}
+  ! cmp -s "$pinned/package-lock.json" "$folder/installed-lock.json" || return 0
+  echo "Fetching gRPC for Node.js"
+  mkdir -p "$folder" && cp "$pinned/.npmrc" "$pinned/package.json" "$pinned/package-lock.json" "$folder" &&
+    (cd "$folder" && quietly "$folder.log" npm ci) && cp "$pinned/package-lock.json" "$folder/installed-lock.json"
+}
+
+# Copies gRPC's official interop client and server, with their dependencies, into the cache.
+need_grpc_interop() {
+  local pom folder=$cache/grpc-interop
+  pom=$(dirname "${BASH_SOURCE[0]}")/grpc-interop/pom.xml
+  ! cmp -s "$pom" "$folder/installed-pom.xml" || return 0
+  echo "Fetching gRPC's interop tests"
+  rm -rf "$folder" && mkdir -p "$folder" &&
+    quietly "$folder.log" mvn -B -f "$pom" dependency:copy-dependencies -DoutputDirectory="$folder" &&
+    cp "$pom" "$folder/installed-pom.xml"
+}
+
+# Builds an earlier release from its own POMs, and keeps the jars on the test class path of one of its modules.
+# Usage: build_release <commit> <module at that commit>
+build_release() {
+  local folder=$cache/releases/$1
+  local target=$folder/source/$2/target
+  [ ! -d "$folder/lib" ] || return 0
+  git cat-file -e "$1^{commit}" 2>/dev/null || return
+  echo "Building release $1"
+  rm -rf "$folder" && mkdir -p "$folder/source" && git archive "$1" | tar -x -C "$folder/source" || return
+  (cd "$folder/source" && quietly "$folder/build.log" mvn -B -q -Dpublished -Dmaven.test.skip -Dmaven.javadoc.skip \
+    -Dmaven.source.skip -Dspotless.check.skip -Dforbiddenapis.skip -Denforcer.skip -Ddashboard.skip=true -pl "$2" -am \
+    package org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies) || return
+  cp "$target"/*.jar "$target/dependency" && mv "$target/dependency" "$folder/lib" &&
+    find "$folder/source" -name target -prune -exec rm -rf {} +
+}
+
+need_earlier_releases() {
+  build_release ad6db57e runtime/state && build_release 74b6f80b state && build_release d3ca69f testkit
+}
+
+# Provides the given tools. In CI, it exits at once if one is unavailable, because the tests would fail much later.
+# Usage: need_test_tools <name of a need_ function without the prefix>...
+need_test_tools() {
+  local tool
+  mkdir -p "$cache"
+  for tool in "$@"; do
+    "need_$tool" && continue
+    case ${CI:-} in '' | false | 0) continue ;; esac
+    echo "Missing prerequisite: ${tool//_/ }. Provide it as CONTRIBUTING.md describes, or unset CI to skip its tests." >&2
+    exit 1
+  done
+}
