@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Performs a rolling upgrade of four nodes from an earlier release to the current one, and then a
- * rollback. HTTP requests and policy changes continue throughout, so both cross the release
- * boundary in each direction.
+ * Performs a rolling upgrade from an earlier release to the current one, and then a rollback. HTTP
+ * requests and policy changes continue throughout, so both cross the release boundary in each
+ * direction.
  */
-@Tag("soak")
+@Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
 class ReleaseUpdateTest {
 
@@ -42,7 +42,6 @@ class ReleaseUpdateTest {
    */
   private static final String EARLIER_COMMIT = "d3ca69f";
 
-  private static final int NODES = 4;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration SHORT_INTERVAL = Duration.ofMillis(50);
   private static final Duration LONG_INTERVAL = Duration.ofMillis(1_500);
@@ -71,12 +70,27 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
-  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(JvmMesh mesh) throws Exception {
-    String earlierClassPath = EarlierRelease.classPath(EARLIER_COMMIT, "TallyNode", "Ledger");
+    upgradeAndRollBack(mesh, 2);
+  }
+
+  @Tag("soak")
+  @Test
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeAndRollbackOfFourNodesLoseNoCallsOrPolicies(JvmMesh mesh) throws Exception {
+    upgradeAndRollBack(mesh, 4);
+  }
+
+  private void upgradeAndRollBack(JvmMesh mesh, int size) throws Exception {
+    String[] earlierRelease = {
+      "-cp",
+      EarlierRelease.classPath(EARLIER_COMMIT, "TallyNode", "Ledger"),
+      EarlierRelease.LONG_LINK_TIMEOUT
+    };
     List<JvmNode> nodes = new ArrayList<>();
-    for (int i = 0; i < NODES; i++) {
-      JvmNode node = nodeBuilder(mesh, i).jvm("-cp", earlierClassPath).launch();
+    for (int i = 0; i < size; i++) {
+      JvmNode node = nodeBuilder(mesh, i).jvm(earlierRelease).launch();
       node.awaitReady(TIMEOUT);
       nodes.add(node);
     }
@@ -87,13 +101,13 @@ class ReleaseUpdateTest {
     await().atMost(TIMEOUT).until(() -> load.count() > 200);
 
     long startNanos = System.nanoTime();
-    for (int i = 0; i < NODES; i++) {
+    for (int i = 0; i < size; i++) {
       replace(nodes, i, nodeBuilder(mesh, i));
     }
     double upgradeSeconds = (System.nanoTime() - startNanos) / 1e9;
     int upgradeRequests = load.count();
-    for (int i = 0; i < NODES; i++) {
-      replace(nodes, i, nodeBuilder(mesh, i).jvm("-cp", earlierClassPath));
+    for (int i = 0; i < size; i++) {
+      replace(nodes, i, nodeBuilder(mesh, i).jvm(earlierRelease));
     }
     double rollbackSeconds = (System.nanoTime() - startNanos) / 1e9 - upgradeSeconds;
     int responses = load.stop();
@@ -104,7 +118,7 @@ class ReleaseUpdateTest {
         Locale.ROOT,
         "RESULT upgrade of %d nodes from %s in %.0f s, rollback in %.0f s: %d and %d requests,"
             + " %d failed, %d executions, %d policy changes%n",
-        NODES,
+        size,
         EARLIER_COMMIT,
         upgradeSeconds,
         rollbackSeconds,
@@ -142,7 +156,8 @@ class ReleaseUpdateTest {
     String deadline = "deadline = " + (20 + changes.get()) + " s";
     Http.Response response = Http.put(node.adminUri(POLICY), ACCESS_RULES + deadline);
     assertThat(response.status()).as(response.body()).isEqualTo(200);
-    assertThat(response.body()).contains("\"applied\" : \"4/4\"", "\"kept\" : \"4/4\"");
+    String all = "\"" + available.size() + "/" + available.size() + "\"";
+    assertThat(response.body()).contains("\"applied\" : " + all, "\"kept\" : " + all);
     changes.incrementAndGet();
   }
 
@@ -159,7 +174,8 @@ class ReleaseUpdateTest {
 
   /** Returns the next node that is not draining, as a load balancer would. */
   private JvmNode nextAvailableNode() {
-    return available.get(Math.floorMod(nextNodeIndex.getAndIncrement(), available.size()));
+    List<JvmNode> nodes = List.copyOf(available);
+    return nodes.get(Math.floorMod(nextNodeIndex.getAndIncrement(), nodes.size()));
   }
 
   private Request nextRequest() {

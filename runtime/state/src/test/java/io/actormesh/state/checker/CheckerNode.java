@@ -33,7 +33,8 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * The application under test. Each release after the first adds two consumers and a version of the
- * view.
+ * view. This class is also compiled against commit ad6db57e, so it must use only the API of that
+ * commit.
  */
 public final class CheckerNode {
 

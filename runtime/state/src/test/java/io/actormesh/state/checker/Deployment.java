@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL server. */
 final class Deployment implements AutoCloseable {
@@ -32,7 +32,7 @@ final class Deployment implements AutoCloseable {
   private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
   private volatile PostgresServer database;
   private int release = 1;
-  private @Nullable String releasedClassPath;
+  private UnaryOperator<JvmNodeBuilder> library = UnaryOperator.identity();
 
   /** Creates a deployment without nodes. Closing it also stops the database. */
   Deployment(PostgresServer database, DeliveryLog log) {
@@ -58,17 +58,23 @@ final class Deployment implements AutoCloseable {
     release++;
   }
 
-  /** Selects whether new nodes run {@link ReleasedNode} instead of {@link CheckerNode}. */
-  void useReleasedLibrary(boolean released) {
-    releasedClassPath =
-        released
-            ? EarlierRelease.classPathWith("74b6f80b", List.of(ReleasedNode.class, Account.class))
-            : null;
+  /** Makes new nodes run the given application on the class path of an {@link EarlierRelease}. */
+  void useReleasedLibrary(Class<?> main, String classPath) {
+    library = node -> node.main(main).jvm("-cp", classPath, EarlierRelease.LONG_LINK_TIMEOUT);
+  }
+
+  /** Makes new nodes run {@link CheckerNode} with the library of this build. */
+  void useCurrentLibrary() {
+    library = UnaryOperator.identity();
   }
 
   /** Starts the nodes of a new cluster. */
   void startCluster() {
-    List<Integer> ports = IntStream.range(0, NODES).mapToObj(node -> UnusedPorts.next()).toList();
+    startCluster(NODES);
+  }
+
+  void startCluster(int size) {
+    List<Integer> ports = IntStream.range(0, size).mapToObj(node -> UnusedPorts.next()).toList();
     List<JvmNode> launched = ports.stream().map(port -> launch(port, ports)).toList();
     launched.forEach(node -> node.awaitReady(TIMEOUT));
     nodes.addAll(launched);
@@ -84,12 +90,9 @@ final class Deployment implements AutoCloseable {
 
   private JvmNode launch(int port, List<Integer> seeds) {
     String name = "n" + (clusterPorts.size() + 1);
-    JvmNodeBuilder builder = mesh.node(name);
-    if (releasedClassPath != null) {
-      builder = builder.main(ReleasedNode.class).jvm("-cp", releasedClassPath);
-    }
     JvmNode node =
-        builder
+        library
+            .apply(mesh.node(name))
             .arguments(name, Integer.toString(release), log.directory().toString())
             .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
             // Partitions move one at a time, so their number determines how long a restart takes.

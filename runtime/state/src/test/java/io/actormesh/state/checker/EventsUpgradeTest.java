@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Destination;
 import io.actormesh.state.checker.History.Write;
+import io.actormesh.test.EarlierRelease;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Adds consumers, a view, a topic and deduplication to a cluster of commit 74b6f80b in a rolling
  * update, rolls back, and updates again, while a client writes.
  */
-@Tag("soak")
+@Tag("extended")
 class EventsUpgradeTest {
 
   private static final int ACCOUNTS = 24;
@@ -42,13 +43,26 @@ class EventsUpgradeTest {
   }
 
   @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void eventsOfOneOldNodeAreNeitherMissedNorAppliedTwice(@TempDir Path directory) throws Exception {
+    upgrade(directory, 1);
+  }
+
+  @Tag("soak")
+  @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void eventsOfOldNodesAreNeitherMissedNorAppliedTwice(@TempDir Path directory) throws Exception {
+    upgrade(directory, 3);
+  }
+
+  private void upgrade(Path directory, int nodes) throws Exception {
+    String released =
+        EarlierRelease.classPathWith("74b6f80b", List.of(ReleasedNode.class, Account.class));
     DeliveryLog log = new DeliveryLog(directory);
     try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
       Run run = Run.of(deployment, log, 0);
       try (Checker checker = new Checker(run)) {
-        check(checker, run);
+        check(checker, run, released, nodes);
       } catch (Exception | AssertionError failure) {
         System.out.println(deployment.logs());
         throw new AssertionError("Failed requests: " + run.client().errors(), failure);
@@ -56,28 +70,28 @@ class EventsUpgradeTest {
     }
   }
 
-  private void check(Checker checker, Run run) throws Exception {
+  private void check(Checker checker, Run run, String released, int nodes) throws Exception {
     Deployment deployment = run.deployment();
-    deployment.useReleasedLibrary(true);
-    deployment.startCluster();
+    deployment.useReleasedLibrary(ReleasedNode.class, released);
+    deployment.startCluster(nodes);
     Future<?> client = background.submit(() -> write(run.client()));
     awaitWrites(run);
 
-    deployment.useReleasedLibrary(false);
+    deployment.useCurrentLibrary();
     JvmNode firstReplaced = deployment.nodes().get(0);
     deployment.addNode();
     Set<String> beforeRegistration = Set.copyOf(acknowledged.stream().map(Write::id).toList());
     awaitWrites(run);
     deployment.drain(firstReplaced);
-    replace(run, deployment.nodes().subList(0, 2));
+    replace(run, deployment.nodes().subList(0, nodes - 1));
 
-    deployment.useReleasedLibrary(true);
+    deployment.useReleasedLibrary(ReleasedNode.class, released);
     replace(run, deployment.nodes());
     awaitWrites(run);
     StoredData data = new StoredData(deployment.database());
     assertThat(data.value("select count(*) from actormesh_pending")).isNotEqualTo("0");
 
-    deployment.useReleasedLibrary(false);
+    deployment.useCurrentLibrary();
     replace(run, deployment.nodes());
     stopped = true;
     client.get(60, SECONDS);

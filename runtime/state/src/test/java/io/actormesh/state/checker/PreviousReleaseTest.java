@@ -1,0 +1,75 @@
+package io.actormesh.state.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.state.PostgresServer;
+import io.actormesh.state.checker.History.Write;
+import io.actormesh.test.EarlierRelease;
+import io.actormesh.testkit.jvm.JvmNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Updates a cluster of commit ad6db57e to this build and rolls it back, one node at a time, while
+ * clients write. Each release continues with the entities, pending events, idempotency keys, view
+ * and topic that the other has stored.
+ */
+@Tag("extended")
+class PreviousReleaseTest {
+
+  private static final String COMMIT = "ad6db57e";
+  private static final int NODES = 2;
+  private static final int REPEATED_WRITES = 25;
+
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void updateAndRollbackLoseNoRequestOrEvent(@TempDir Path directory) throws Exception {
+    String released =
+        EarlierRelease.classPathWith(
+            COMMIT, List.of(CheckerNode.class, Account.class, DeliveryLog.class));
+    DeliveryLog log = new DeliveryLog(directory);
+    try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
+      Run run = Run.of(deployment, log, 0);
+      try (Checker checker = new Checker(run)) {
+        check(checker, run, released);
+      } catch (Exception | AssertionError failure) {
+        System.out.println(deployment.logs());
+        throw new AssertionError("Failed requests: " + run.client().errors(), failure);
+      }
+    }
+  }
+
+  private static void check(Checker checker, Run run, String released) throws Exception {
+    Deployment deployment = run.deployment();
+    deployment.useReleasedLibrary(CheckerNode.class, released);
+    deployment.startCluster(NODES);
+    run.workload().start();
+    run.awaitProgress();
+
+    deployment.useCurrentLibrary();
+    replaceNodes(run);
+    deployment.useReleasedLibrary(CheckerNode.class, released);
+    replaceNodes(run);
+
+    List<Write> writes = run.workload().stop();
+    run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0);
+    System.out.println(
+        "RESULT update from " + COMMIT + " and rollback: " + writes.size() + " writes");
+    assertThat(Verifier.verify(checker.history(writes))).isEmpty();
+    assertThat(run.client().errors()).isEmpty();
+  }
+
+  private static void replaceNodes(Run run) throws Exception {
+    for (JvmNode node : run.deployment().nodes()) {
+      run.deployment().addNode();
+      run.deployment().drain(node);
+      run.workload().repeatEarlierWrites(REPEATED_WRITES);
+      run.awaitProgress();
+    }
+  }
+}
