@@ -79,9 +79,12 @@ class PostgresTest {
     for (int i = 0; i < 4; i++) {
       assertThat(failure(add("other-" + i)).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
     }
-    long startNanos = System.nanoTime();
-    assertThat(failure(add("away")).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
-    assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(5));
+    // A call that waited for the database instead would fail with MESH-DEADLINE.
+    CompletionStage<Contents> later =
+        carts()
+            .withDeadline(Duration.ofSeconds(5))
+            .ask(replyTo -> new AddItem("away", "tea", 1, replyTo));
+    assertThat(failure(later).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
 
     database.startProcess();
     await().atMost(20, SECONDS).ignoreExceptions().until(() -> addAndWait("back").changes() > 0);

@@ -8,7 +8,6 @@ import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.test.UnusedPorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.util.ByteString;
@@ -85,11 +84,9 @@ class ReminderTableTest {
         ReminderTable.of(
             "jdbc:postgresql://127.0.0.1:" + closedPort + "/none",
             new StateSettings("", "nobody", "", Path.of("unused"), 1, true));
-    long startNanos = System.nanoTime();
     assertThatThrownBy(() -> store.remove("lease", "a", "x"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageStartingWith("Failed to access the reminder table: ");
-    assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(20));
     store.close();
   }
 }

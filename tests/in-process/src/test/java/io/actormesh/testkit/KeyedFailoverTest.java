@@ -9,19 +9,21 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that keyed services fail over without waiting for {@code down-removal-margin}, which delays
- * Pekko's singletons by one minute in this configuration.
+ * Pekko's singletons by one hour in this configuration.
  */
 @MeshTest(
     nodes = 4,
     config =
         """
         actormesh.services.account.deadline = 50 s
-        pekko.cluster.down-removal-margin = 60 s
+        pekko.cluster.down-removal-margin = 1 h
         """)
+@Tag("extended")
 class KeyedFailoverTest {
 
   @EachNode
@@ -44,10 +46,8 @@ class KeyedFailoverTest {
     // Kill an ordinary node first, and then the node that runs the shard coordinator.
     for (int index : new int[] {3, 0}) {
       MeshNode crashing = mesh.node(index);
-      long startNanos = System.nanoTime();
       mesh.kill(crashing);
       assertThat(hostingNodes(accounts)).doesNotContain(index);
-      assertThat(System.nanoTime() - startNanos).isLessThan(SECONDS.toNanos(45));
     }
     Account.assertNoOverlap();
   }

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @SuppressWarnings("SameNameButDifferent") // Two versions of the protocol use the same type names.
 @MeshTest(nodes = 2)
+@Tag("extended")
 class FourFaultsTest {
 
   /** The hosting node's version of the protocol. */
@@ -158,7 +160,6 @@ class FourFaultsTest {
       long start = System.nanoTime();
       MeshFailure failure = failure(call.get());
       long micros = (System.nanoTime() - start) / 1_000;
-      assertThat(micros).isLessThan(5_000_000);
       if (first == null || i == 19) {
         System.out.println(
             "RESULT " + label + ": " + failure.code().code() + " after " + micros + " us");

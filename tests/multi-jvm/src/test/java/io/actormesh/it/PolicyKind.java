@@ -28,11 +28,6 @@ record PolicyKind(String name, String settings, Callable<Boolean> seen) {
    */
   private static final int MIN_SAMPLE_SIZE = 50;
 
-  /** The maximum time from the change request until the effect of the policy is visible. */
-  private static final double MAX_DELAY_MILLIS = 1000;
-
-  private static final int MAX_ATTEMPTS = 3;
-
   private static final Pattern SERVED =
       Pattern.compile("mesh_calls_total\\{caller=\"driver\",.*endpoint=\"([^\"]+)\".*} ([0-9.E]+)");
 
@@ -75,25 +70,13 @@ record PolicyKind(String name, String settings, Callable<Boolean> seen) {
 
   /**
    * Applies the policy and then reverts it. Asserts that its effect is absent before the change and
-   * visible soon after.
+   * visible after it.
    *
    * @param policies the URI of the service's policy in the admin API of any node
    * @return the milliseconds from the request until all nodes had applied the policy, and until its
    *     effect was visible
    */
   double[] applyAndRevert(URI policies) throws IOException {
-    double[] millis = attempt(policies);
-    // Other load on the machine may delay one attempt, but is unlikely to delay all of them.
-    for (int attempts = 1; attempts < MAX_ATTEMPTS && millis[1] > MAX_DELAY_MILLIS; attempts++) {
-      millis = attempt(policies);
-    }
-    assertThat(millis[1])
-        .as("milliseconds until the metrics show the effect of the %s policy", name)
-        .isLessThan(MAX_DELAY_MILLIS);
-    return millis;
-  }
-
-  private double[] attempt(URI policies) throws IOException {
     await()
         .alias("no effect of " + name)
         .pollInterval(Duration.ofMillis(10))

@@ -47,6 +47,9 @@ class RollingRestartTest {
    */
   private static final Duration LONG_INTERVAL = Duration.ofMillis(1_500);
 
+  /** A timeout below the minute for which a leaked pool thread would keep the JVM alive. */
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(55);
+
   private final AtomicLong ids = new AtomicLong();
   private final AtomicInteger nextNodeIndex = new AtomicInteger();
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
@@ -95,9 +98,6 @@ class RollingRestartTest {
         entries.size() - distinct,
         drainSeconds);
     assertThat(load.failures()).isEmpty();
-    assertThat(drainSeconds)
-        .as("drain times in seconds (a leaked thread delays the exit by a minute)")
-        .allMatch(s -> s < 50);
     assertThat(responses).isEqualTo((int) ids.get());
     assertThat(entries).hasSize(responses).extracting(Entry::id).doesNotHaveDuplicates();
   }
@@ -116,7 +116,8 @@ class RollingRestartTest {
 
   /** Returns the next node that is not draining, as a load balancer would. */
   private JvmNode nextAvailableNode() {
-    return available.get(Math.floorMod(nextNodeIndex.getAndIncrement(), available.size()));
+    List<JvmNode> nodes = List.copyOf(available);
+    return nodes.get(Math.floorMod(nextNodeIndex.getAndIncrement(), nodes.size()));
   }
 
   private Request nextRequest() {
@@ -138,7 +139,7 @@ class RollingRestartTest {
       String path = "/mesh/v1/nodes/" + leaving.name() + "/drain";
       assertThat(Http.post(other.adminUri(path), "").status()).isEqualTo(202);
     }
-    assertThat(leaving.awaitEnd(TIMEOUT)).isIn(0, 143);
+    assertThat(leaving.awaitEnd(EXIT_TIMEOUT)).isIn(0, 143);
     drainSeconds.add(Math.round((System.nanoTime() - drainStartNanos) / 1e8) / 10.0);
     JvmNode restarted = nodeBuilder(mesh, number % NODES).launch();
     restarted.awaitReady(TIMEOUT);
@@ -153,7 +154,6 @@ class RollingRestartTest {
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .jvm(
             "-Dactormesh.services.ledger.deadline=20s",
-            "-Dactormesh.link.dead-after=15s",
             "-Dactormesh.cluster.failure-detector.acceptable-pause=15s");
   }
 }

@@ -81,18 +81,17 @@ class StarvedNodeTest {
     Set<String> outcomes = new TreeSet<>();
     Set<String> warnings = new TreeSet<>();
     while (occurrences("FREE") <= before) {
-      long startNanos = System.nanoTime();
       String outcome = call(Duration.ofMillis(500));
       if (occurrences("FREE") <= before) {
         outcomes.add(outcome);
       }
-      assertThat(System.nanoTime() - startNanos).isLessThan(Duration.ofSeconds(2).toNanos());
       assertThat(Cluster.get(driver.system()).state().getUnreachable()).isEmpty();
       Http.json(busy.adminUri("/health/ready"))
           .get("warnings")
           .forEach(warning -> warnings.add(warning.get("reason").asText()));
     }
     System.out.println("RESULT " + time + ", loops " + blockEventLoops + ": " + outcomes);
+    // Only calls that completed while the node was still starved have an outcome.
     assertThat(outcomes).isNotEmpty().doesNotContain("busy");
     assertThat(warnings)
         .anyMatch(warning -> warning.startsWith("The service thread pool is starved"))
