@@ -71,7 +71,7 @@ class CartNetworkPartitionTest {
                     .allMatch(held -> held.isPresent() && held.get().held().cardinality() >= 10));
   }
 
-  @Tag("soak")
+  @Tag("extended")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreStoredExactlyOnceDespitePartitionAndCrashes(MeshCluster mesh)

@@ -21,12 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests many concurrent writers on a database that is slowed down by a table lock. This test runs
- * only with the soak tests because, on a busy machine, the lock may be held for so long that the
- * node considers the database unavailable.
- */
-@Tag("soak")
+/** Tests many concurrent writers on a database that is slowed down by a table lock. */
+@Tag("extended")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ManyWritersTest {
 

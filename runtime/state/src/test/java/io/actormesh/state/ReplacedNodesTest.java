@@ -38,7 +38,6 @@ class ReplacedNodesTest {
   private static final int CARTS = 10_000;
   private static final int CALLS_PER_SECOND = Integer.getInteger("moves.rate", 500);
   private static final int REPLACEMENTS = Integer.getInteger("moves.replacements", 2 * NODES);
-  private static final String PROFILE = "standard";
 
   /**
    * JVM options that keep GC pauses short, because the pauses would be counted as downtime of
@@ -76,7 +75,7 @@ class ReplacedNodesTest {
     try (PostgresServer database = PostgresServer.start()) {
       archiveClasses(database);
       mesh.start(IntStream.range(0, NODES).mapToObj(index -> node(mesh, index, database)).toList());
-      MeshNode driver = SingleWriterTest.driver(mesh, PROFILE);
+      MeshNode driver = SingleWriterTest.driver(mesh);
       try {
         long loadStartNanos = System.nanoTime();
         CartLoad load =
@@ -146,7 +145,7 @@ class ReplacedNodesTest {
 
   private JvmNodeBuilder productionNode(JvmMesh mesh, String name, PostgresServer database) {
     return SingleWriterTest.node(mesh, name, database)
-        .jvm("-cp", classPath, "-Dactormesh.cluster.profile=" + PROFILE, "-Dactormesh.warm-up=10s")
+        .jvm("-cp", classPath, "-Dactormesh.warm-up=10s")
         .jvm("-Dpekko.remote.artery.advanced.test-mode=off")
         .jvm(GC_THREAD_PRIORITY)
         .jvm(SHORT_GC_PAUSES);

@@ -29,7 +29,6 @@ class SingleWriterTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int CARTS = 40;
 
-  @Tag("soak")
   @Test
   @Timeout(value = 8, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreNeitherLostNorDuplicatedDespiteNodeFailures(JvmMesh mesh)
@@ -38,7 +37,7 @@ class SingleWriterTest {
       List<JvmNode> nodes =
           mesh.start(
               Stream.of("one", "two", "three").map(name -> node(mesh, name, database)).toList());
-      MeshNode driver = driver(mesh, "fast");
+      MeshNode driver = driver(mesh);
       try {
         CartLoad load = new CartLoad(driver.client(Cart.CONTRACT), "c", CARTS, 100);
         awaitAllCartsServed(load, System.nanoTime());
@@ -68,22 +67,20 @@ class SingleWriterTest {
 
   static JvmNodeBuilder node(JvmMesh mesh, String name, PostgresServer database) {
     return mesh.node(name)
-        .jvm("-Dactormesh.cluster.profile=fast", "-Dactormesh.drain.quiet-period=100ms")
+        .jvm("-Dactormesh.drain.quiet-period=100ms")
         .env("MESH_STATE_URL", database.url())
         .env("MESH_STATE_USER", "shop")
         .env("MESH_HTTP_PORT", "");
   }
 
-  static MeshNode driver(JvmMesh mesh, String clusterProfile) {
+  static MeshNode driver(JvmMesh mesh) {
     return CartNode.builder()
         .config(
             ConfigFactory.parseString(
                 """
-                actormesh.cluster.profile = %s
                 actormesh.services.cart { deadline = 60 s, throttle { moving-calls = 100000, caller-in-flight = 100000 } }
                 pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-                """
-                    .formatted(clusterProfile)))
+                """))
         .environment(
             Map.of(
                 "MESH_NODE", "driver",

@@ -20,7 +20,6 @@ class PlainMavenTest {
     assertStarts(MavenProject.copy("plain", directory));
   }
 
-  @Tag("soak")
   @Test
   void nodeStartsWithDocumentedExclusions(@TempDir Path directory) throws IOException {
     String exclusions = Page.of("how-to/dependencies.md").block("<exclusions>");
@@ -30,7 +29,6 @@ class PlainMavenTest {
     assertThat(assertStarts(project)).doesNotContain("dashboard", "kubernetes", "otlp", "lmdb");
   }
 
-  @Tag("soak")
   @Test
   void nodeStartsWithoutHttp(@TempDir Path directory) throws IOException {
     Page page = Page.of("how-to/dependencies.md");

@@ -40,7 +40,6 @@ class SpringBootTest {
     assertServesAndShutsDown(forSpringBoot3(directory, "3.5.16"));
   }
 
-  @Tag("soak")
   @Test
   void nodeRunsAsBeanInSpringBoot32WithNewerLibraries(@TempDir Path directory) throws Exception {
     String management = "management.endpoint.health.probes";
@@ -68,7 +67,6 @@ class SpringBootTest {
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
-  @Tag("soak")
   @ParameterizedTest
   @ValueSource(strings = {VERSION, "4.2.0"})
   void nodeRunsAsBeanInSpringBoot4(String version, @TempDir Path directory) throws Exception {

@@ -43,7 +43,6 @@ class StartAProjectTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void springBootPluginCanPackageProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
@@ -79,7 +78,7 @@ class StartAProjectTest {
 
   /** Returns the command that generates the project, without the commands that follow it. */
   private String generateCommand() {
-    return page.block("archetype:generate").replaceFirst("(?s)\ncd .*", "");
+    return page.block("archetype:generate -D").replaceFirst("(?s)\ncd .*", "");
   }
 
   /** Replaces the shade plugin in a POM with the given plugin. */

@@ -9,7 +9,6 @@ import javax.lang.model.SourceVersion;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
@@ -18,7 +17,6 @@ import org.xml.sax.InputSource;
  * Tests the expression in the archetype descriptor that derives the package name from the groupId
  * and artifactId if {@code -Dpackage} is not set.
  */
-@Tag("extended")
 class TemplatePackageTest {
   @ParameterizedTest
   @CsvSource({

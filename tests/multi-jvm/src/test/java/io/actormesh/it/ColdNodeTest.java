@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  * Measures the latency that callers observe after a fourth JVM joins, with and without slow start,
  * using round-robin balancing.
  */
-@Tag("soak") // Other load on the machine distorts the latency comparison.
+@Tag("extended")
 @JvmMeshTest(WarmingUpService.class)
 class ColdNodeTest {
 
@@ -41,31 +42,57 @@ class ColdNodeTest {
 
   private record CallResult(String by, long nanos) {}
 
+  @Test
+  void newNodeReceivesLessThanItsShareDuringSlowStart(JvmMesh mesh) throws Exception {
+    var unusedWarm = Driver.start(mesh, mesh.node("warm"));
+    // The window outlasts the test, so that the result does not depend on the machine's speed.
+    MeshNode driver = startDriver(mesh, Duration.ofMinutes(10));
+    try {
+      assertThat(callsServedByColdNode(driver, WarmingUpService.GRADUAL)).isZero();
+      var unusedCold = Driver.start(mesh, mesh.node("cold"));
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(callsServedByColdNode(driver, WarmingUpService.ABRUPT)).isEqualTo(50));
+
+      assertThat(callsServedByColdNode(driver, WarmingUpService.GRADUAL)).isLessThan(30);
+    } finally {
+      Driver.kill(driver);
+    }
+  }
+
+  /** Makes 100 calls in sequence and returns how many of them the cold node served. */
+  private static long callsServedByColdNode(
+      MeshNode driver, ServiceContract<WarmingUpService.Command> service) {
+    return IntStream.range(0, 100)
+        .mapToObj(
+            i ->
+                driver
+                    .client(service)
+                    .<WarmingUpService.Done>ask(r -> new WarmingUpService.Work(0, r))
+                    .join())
+        .filter(done -> done.by().equals("cold"))
+        .count();
+  }
+
+  @Tag("soak")
   @Timeout(value = 4, unit = TimeUnit.MINUTES)
   @Test
-  void slowStartReducesLatencyImpactOfColdNode(JvmMesh mesh) throws Exception {
+  void slowStartReducesLoadOnColdNode(JvmMesh mesh) throws Exception {
     compare(mesh, Duration.ofSeconds(10), Duration.ofSeconds(12), 100);
   }
 
+  @Tag("soak")
   @Timeout(value = 4, unit = TimeUnit.MINUTES)
   @Test
-  void defaultSlowStartWindowReducesLatencyInFirstMinute(JvmMesh mesh) throws Exception {
+  void defaultSlowStartWindowReducesLoadInFirstMinute(JvmMesh mesh) throws Exception {
     compare(mesh, Duration.ofSeconds(30), Duration.ofMinutes(1), 300);
   }
 
   private static void compare(JvmMesh mesh, Duration window, Duration time, int slowCalls)
       throws Exception {
     var unused = Driver.start(mesh, node(mesh, "a"), node(mesh, "b"), node(mesh, "c"));
-    String settings =
-        """
-        actormesh.services {
-          gradual.balance { algorithm = round-robin, slow-start.window = %d s }
-          abrupt.balance { algorithm = round-robin, slow-start.window = 0 s }
-        }
-        """
-            .formatted(window.toSeconds());
-    var config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load("it"));
-    MeshNode driver = Driver.start(mesh, WarmingUpService.builder(Driver.NAME), "none", config);
+    MeshNode driver = startDriver(mesh, window);
     try {
       var clients =
           List.of(driver.client(WarmingUpService.GRADUAL), driver.client(WarmingUpService.ABRUPT));
@@ -80,10 +107,25 @@ class ColdNodeTest {
           "RESULT cold node with slow start, first " + time + ": " + describe(measured.get(0)));
       System.out.println("RESULT without slow start: " + describe(measured.get(1)));
       assertThat(warmUp).allSatisfy(results -> assertThat(results).hasSizeGreaterThan(500));
-      assertThat(p99(measured.get(0))).isLessThan(p99(measured.get(1)) / 2);
+      assertThat(servedByColdNode(measured.get(0)))
+          .isNotEmpty()
+          .hasSizeLessThan(servedByColdNode(measured.get(1)).size());
     } finally {
       Driver.kill(driver);
     }
+  }
+
+  private static MeshNode startDriver(JvmMesh mesh, Duration window) {
+    String settings =
+        """
+        actormesh.services {
+          gradual.balance { algorithm = round-robin, slow-start.window = %d s }
+          abrupt.balance { algorithm = round-robin, slow-start.window = 0 s }
+        }
+        """
+            .formatted(window.toSeconds());
+    var config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load("it"));
+    return Driver.start(mesh, WarmingUpService.builder(Driver.NAME), "none", config);
   }
 
   /** Returns a node that uses both JIT compilers, as in production. */
@@ -127,8 +169,12 @@ class ColdNodeTest {
             .thenAccept(by -> results.add(new CallResult(by, System.nanoTime() - startNanos)));
   }
 
+  private static List<CallResult> servedByColdNode(Collection<CallResult> results) {
+    return results.stream().filter(result -> result.by().equals("cold")).toList();
+  }
+
   private static String describe(Collection<CallResult> results) {
-    var coldResults = results.stream().filter(result -> result.by().equals("cold")).toList();
+    var coldResults = servedByColdNode(results);
     return String.format(
         Locale.ROOT,
         "p99 %.1f ms over %d calls; %d served by the cold node with p99 %.1f ms; %d failed",

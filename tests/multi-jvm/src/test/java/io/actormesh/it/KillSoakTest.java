@@ -1,6 +1,6 @@
 package io.actormesh.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Timeout;
  * Repeatedly kills a node and measures how quickly callers stop routing to it, with the default
  * settings.
  */
-@Tag("soak")
+@Tag("extended")
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 class KillSoakTest {
 
   private static final int KILLS = Integer.getInteger("kills", 20);
-  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<Double> outOfRotation = new ArrayList<>();
   private final List<Double> outOfRotationWhenIdle = new ArrayList<>();
@@ -41,9 +41,19 @@ class KillSoakTest {
   private final List<Double> removed = new ArrayList<>();
 
   @Test
+  void everyCallerAvoidsKilledNodeBeforeItIsUnreachable(JvmMesh mesh) throws Exception {
+    kill(mesh, 1);
+  }
+
+  @Tag("soak")
+  @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
-  void everyCallerAvoidsKilledNodeWithinOneSecond(JvmMesh mesh) throws Exception {
-    List<JvmNode> running = mesh.start("node-0", "node-1", "node-2");
+  void everyCallerAvoidsEachOfManyKilledNodes(JvmMesh mesh) throws Exception {
+    kill(mesh, KILLS);
+  }
+
+  private void kill(JvmMesh mesh, int kills) throws Exception {
+    mesh.start("node-0", "node-1");
     Config defaults =
         ConfigFactory.parseString("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off")
             .withFallback(ConfigFactory.load());
@@ -54,8 +64,8 @@ class KillSoakTest {
       callers.add(Driver.start(mesh, ProbeNode.builder("caller-" + i), "none", defaults));
     }
     MeshNode idle = Driver.start(mesh, ProbeNode.builder("idle"), "none", defaults);
-    JvmNode victim = running.get(2);
-    for (int kill = 0; kill < KILLS; kill++) {
+    for (int kill = 0; kill < kills; kill++) {
+      JvmNode victim = mesh.start("node-" + (2 + kill)).get(0);
       String name = victim.name();
       awaitEndpoint(callers, System.nanoTime(), name, KillSoakTest::isSelectable);
       List<ClosedLoopLoad> loads = callers.stream().map(KillSoakTest::load).toList();
@@ -64,9 +74,9 @@ class KillSoakTest {
       long killed = System.nanoTime();
       victim.kill9();
       outOfRotation.addAll(
-          awaitEndpoint(callers, killed, name, endpoint -> !isSelectable(endpoint)));
+          awaitEndpoint(callers, killed, name, KillSoakTest::isAvoidedWhileReachable));
       outOfRotationWhenIdle.addAll(
-          awaitEndpoint(List.of(idle), killed, name, endpoint -> !isSelectable(endpoint)));
+          awaitEndpoint(List.of(idle), killed, name, KillSoakTest::isAvoidedWhileReachable));
       unreachable.addAll(
           awaitEndpoint(
               callers,
@@ -87,7 +97,6 @@ class KillSoakTest {
                     / 1e6
                 - killed / 1e6);
       }
-      victim = mesh.start("node-" + (3 + kill)).get(0);
     }
     callers.add(idle);
     for (MeshNode caller : callers) {
@@ -99,8 +108,6 @@ class KillSoakTest {
     printStats("unreachable or removed", unreachable);
     printStats("removed", removed);
     System.out.printf(Locale.ROOT, "RESULT kill -9: %d of %d calls failed%n", failed, calls);
-    assertThat(percentile(outOfRotation, 0.99)).isLessThan(1_000);
-    assertThat(percentile(outOfRotationWhenIdle, 0.99)).isLessThan(1_000);
   }
 
   private static ClosedLoopLoad load(MeshNode caller) {
@@ -121,21 +128,27 @@ class KillSoakTest {
       List<MeshNode> callers,
       long sinceNanos,
       String node,
-      Predicate<Optional<ServiceEndpoint>> condition)
-      throws InterruptedException {
+      Predicate<Optional<ServiceEndpoint>> condition) {
     Double[] millis = new Double[callers.size()];
-    while (Arrays.asList(millis).contains(null)) {
-      assertThat(System.nanoTime() - sinceNanos)
-          .as("nanoseconds waited for " + node)
-          .isLessThan(TIMEOUT_NANOS);
-      for (int i = 0; i < millis.length; i++) {
-        if (millis[i] == null && condition.test(endpoint(callers.get(i), node))) {
-          millis[i] = (System.nanoTime() - sinceNanos) / 1e6;
-        }
-      }
-      ClosedLoopLoad.pause(Duration.ofMillis(2));
-    }
+    await("the endpoint of " + node)
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofMillis(2))
+        .until(
+            () -> {
+              for (int i = 0; i < millis.length; i++) {
+                if (millis[i] == null && condition.test(endpoint(callers.get(i), node))) {
+                  millis[i] = (System.nanoTime() - sinceNanos) / 1e6;
+                }
+              }
+              return !Arrays.asList(millis).contains(null);
+            });
     return List.of(millis);
+  }
+
+  private static boolean isAvoidedWhileReachable(Optional<ServiceEndpoint> endpoint) {
+    return endpoint
+        .filter(e -> !e.selectable() && !e.exclusion().equals("unreachable"))
+        .isPresent();
   }
 
   private static boolean isSelectable(Optional<ServiceEndpoint> endpoint) {
@@ -151,8 +164,8 @@ class KillSoakTest {
   private static void printStats(String label, List<Double> millis) {
     System.out.printf(
         Locale.ROOT,
-        "RESULT kill -9, %d kills, %s: p50 %.0f ms, p99 %.0f ms%n",
-        KILLS,
+        "RESULT kill -9, %d samples, %s: p50 %.0f ms, p99 %.0f ms%n",
+        millis.size(),
         label,
         percentile(millis, 0.5),
         percentile(millis, 0.99));

@@ -48,11 +48,20 @@ class LateLoadBalancerTest {
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void noConnectionFailsWhileOnePodIsReplaced(JvmMesh mesh) throws Exception {
+    replace(mesh, mesh.start(List.of(pod(mesh, "a"))));
+  }
+
   @Tag("soak")
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void noConnectionFailsWithDrainSettingsOfManifests(JvmMesh mesh) throws Exception {
-    List<JvmNode> old = mesh.start(List.of(pod(mesh, "a"), pod(mesh, "b"), pod(mesh, "c")));
+    replace(mesh, mesh.start(List.of(pod(mesh, "a"), pod(mesh, "b"), pod(mesh, "c"))));
+  }
+
+  private void replace(JvmMesh mesh, List<JvmNode> old) throws Exception {
     balanced.addAll(old);
     ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     for (int i = 0; i < CLIENTS; i++) {
@@ -90,7 +99,8 @@ class LateLoadBalancerTest {
   private void call() {
     while (!stopped) {
       int id = ids.incrementAndGet();
-      JvmNode node = balanced.get(id % balanced.size());
+      List<JvmNode> nodes = List.copyOf(balanced);
+      JvmNode node = nodes.get(id % nodes.size());
       LockSupport.parkNanos(PAUSE.toNanos());
       try {
         Http.Response response = Http.post(node.uri("/ledger/enter"), "{\"id\":" + id + "}");

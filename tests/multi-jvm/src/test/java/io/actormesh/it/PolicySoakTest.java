@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.Probe.Echoed;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * Measures how quickly policy changes take effect in a small and a larger mesh, and checks that no
  * call fails during the changes.
  */
-@Tag("soak")
+@Tag("extended")
 @JvmMeshTest(ProbeNode.class)
 class PolicySoakTest {
 
@@ -51,12 +52,27 @@ class PolicySoakTest {
           "{}");
 
   @Test
+  void noPolicyChangeLosesCalls(JvmMesh mesh) throws Exception {
+    List<JvmNode> nodes = Driver.start(mesh, nodeRange(mesh, 0, 2));
+    MeshNode driver = Driver.join(mesh);
+    try {
+      change(nodes, driver, SETTINGS);
+    } finally {
+      Driver.kill(driver);
+    }
+  }
+
+  @Tag("soak")
+  @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void policyChangesPropagateQuicklyWithoutLosingCalls(JvmMesh mesh) throws Exception {
     List<JvmNode> nodes = new ArrayList<>(Driver.start(mesh, nodeRange(mesh, 0, 2)));
     MeshNode driver = Driver.join(mesh);
     try {
-      changeAtRandom(nodes, driver);
+      change(
+          nodes,
+          driver,
+          new Random(7).ints(CHANGES, 0, SETTINGS.size()).mapToObj(SETTINGS::get).toList());
       alternateZones(nodes, driver);
       // Start the nodes sequentially, because cold JVMs that share two CPUs fail to join in time.
       for (int i = 2; i < NODES - 1; i++) {
@@ -78,20 +94,21 @@ class PolicySoakTest {
         .toArray(JvmNodeBuilder[]::new);
   }
 
-  private static void changeAtRandom(List<JvmNode> nodes, MeshNode driver) throws Exception {
+  private static void change(List<JvmNode> nodes, MeshNode driver, List<String> changes)
+      throws Exception {
     Random random = new Random(7);
     ClosedLoopLoad load = load(driver, 8);
     List<Double> applied = new ArrayList<>();
-    for (int i = 0; i < CHANGES; i++) {
-      String settings = SETTINGS.get(random.nextInt(SETTINGS.size()));
+    for (String settings : changes) {
       applied.add(put(nodes.get(random.nextInt(nodes.size())), settings));
+      int before = load.count();
+      await().until(() -> load.count() > before + 20);
     }
     List<Sample> samples = load.stop();
     long lost = samples.stream().filter(sample -> !sample.ok()).count();
     System.out.printf(
-        "RESULT %d random changes on %d nodes: %d of %d calls lost; applied on all nodes after"
-            + " %s%n",
-        CHANGES, nodes.size() + 1, lost, samples.size(), summarize(applied));
+        "RESULT %d changes on %d nodes: %d of %d calls lost; applied on all nodes after" + " %s%n",
+        changes.size(), nodes.size() + 1, lost, samples.size(), summarize(applied));
     assertThat(lost).isZero();
   }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a cluster-wide quota across several JVMs whose total demand is 2.5 times the quota. */
-@Tag("soak") // These measurements need an idle machine.
+@Tag("extended")
 class QuotasTest {
 
   /** The number of JVMs to start concurrently. More would compete for the CPU. */
@@ -42,6 +43,58 @@ class QuotasTest {
 
   private static final double MAX_RATE = 1030;
 
+  @Test
+  void nodesStayWithinQuotaAndInheritShareOfCrashedNode(@TempDir Path controlDirectory)
+      throws Exception {
+    try (JvmMesh mesh = JvmMesh.of(QuotaCaller.class, 1)) {
+      String quota = "-Dactormesh.services.paid.throttle.quota.0.";
+      List<JvmNode> nodes =
+          mesh.start(
+              IntStream.range(0, 3)
+                  .mapToObj(
+                      i ->
+                          mesh.node("q" + i)
+                              // The demand is computed for 25 nodes, so each node attempts 100
+                              // calls per second.
+                              .arguments("" + i, "25", controlDirectory.toString())
+                              .jvm(quota + "name=all", quota + "rate=90"))
+                  .toList());
+      long startNanos = System.nanoTime();
+      Files.createFile(controlDirectory.resolve(QuotaCaller.EVEN));
+
+      long admitted =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .pollInterval(Duration.ofMillis(500))
+              .until(() -> admitted(nodes), calls -> calls > 500);
+      // The burst adds one second of the rate. A slow machine can only lower the admitted rate.
+      assertThat((double) admitted)
+          .isLessThan(1.03 * 90 * (1 + (System.nanoTime() - startNanos) / 1e9));
+
+      nodes.get(2).kill9();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(500))
+          .untilAsserted(
+              () -> assertThat(share(nodes.get(0)) + share(nodes.get(1))).isBetween(85.0, 91.0));
+    }
+  }
+
+  private static long admitted(List<JvmNode> nodes) throws IOException {
+    long calls = 0;
+    for (JvmNode node : nodes) {
+      calls += Count.of(node).succeeded();
+    }
+    return calls;
+  }
+
+  private static double share(JvmNode node) throws IOException {
+    return Http.json(node.adminUri("/mesh/v1/services/paid?scope=local"))
+        .at("/quotas/0/share")
+        .asDouble();
+  }
+
+  @Tag("soak") // This measurement needs an idle machine.
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 10})
@@ -64,6 +117,7 @@ class QuotasTest {
 
   /** Measures the admitted rate while one of three nodes is paused, resumed and then killed. */
   @Test
+  @Tag("soak") // This measurement needs an idle machine.
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void unreachableNodeBlocksOnlyItsOwnShare(@TempDir Path controlDirectory) throws Exception {
     Duration measured = Duration.ofSeconds(8);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * service. A failure reports its seed, which {@code -Dfaults.seed=…} reproduces. The faults are
  * injected with the public testkit; {@link RealNetworkTest} uses network namespaces instead.
  */
-@Tag("soak")
+@Tag("extended")
 @JvmMeshTest(value = LedgerNode.class, seeds = 5)
 class RandomFaultsTest {
 
@@ -33,6 +33,20 @@ class RandomFaultsTest {
 
   @TempDir Path dataDirectory;
 
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void singletonNeverRunsConcurrentlyWhenItsNodeIsSlowAndThenIsolated(JvmMesh mesh)
+      throws Exception {
+    // The first seed node is the oldest member, so it runs the singleton.
+    List<Fault> faults =
+        List.of(
+            new Fault(Kind.SLOW, 0, 1, Duration.ofSeconds(2)),
+            new Fault(Kind.CONNECTIONS_LOST, 0, 1, Duration.ofSeconds(1)),
+            new Fault(Kind.PAIR_ISOLATED, 0, 1, Duration.ofSeconds(15)));
+    FaultRun.run(new TestkitMesh(mesh, dataDirectory), faults, "fixed faults");
+  }
+
+  @Tag("soak")
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void acknowledgedCallsRunOnceAndSingletonNeverRunsConcurrently(JvmMesh mesh) throws Exception {

@@ -52,7 +52,6 @@ class RenewedCertificatesTest {
           "actormesh.services.default.balance.slow-start.window", "0 s",
           "actormesh.services.default.deadline", "60 s",
           "actormesh.link.connect-timeout", "10 s",
-          "actormesh.link.dead-after", "30 s",
           "actormesh.cluster.failure-detector.acceptable-pause", "30 s");
 
   /** The cluster port, link port and admin URI of a node. */
@@ -74,28 +73,29 @@ class RenewedCertificatesTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void certificatesAndAuthorityAreReplacedWithoutLosingCalls(JvmMesh mesh) throws Exception {
-    start(mesh);
-    ClosedLoopLoad load = startLoad();
-    replaceAll(load, 0);
-    assertNoneLost(load, 1);
+    rotateAndAddNode(mesh, 1);
   }
 
   @Tag("soak")
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void tenRotationsLoseNoCallsAndNewNodeCanJoin(JvmMesh mesh) throws Exception {
+    rotateAndAddNode(mesh, ROUNDS);
+  }
+
+  private void rotateAndAddNode(JvmMesh mesh, int rounds) throws Exception {
     start(mesh);
     ClosedLoopLoad load = startLoad();
-    for (int i = 0; i < ROUNDS; i++) {
+    for (int i = 0; i < rounds; i++) {
       replaceAll(load, i);
     }
 
     long since = System.nanoTime();
-    certificates.renew("late", authority(ROUNDS));
-    certificates.trust("late", authority(ROUNDS));
+    certificates.renew("late", authority(rounds));
+    certificates.trust("late", authority(rounds));
     mesh.start(List.of(nodeBuilder(mesh, "late")));
     await().atMost(TIMEOUT).until(() -> load.servers(since).contains("late"));
-    assertNoneLost(load, ROUNDS);
+    assertNoneLost(load, rounds);
   }
 
   private ClosedLoopLoad startLoad() {
