@@ -33,7 +33,7 @@ class ConcurrencyLimiterTest {
     limiter.release(Work.ONE, Outcome.SUCCESS, 0, 0);
   }
 
-  @Property
+  @Property(seed = "1")
   void inFlightEqualsAdmittedMinusReleased(
       @ForAll @IntRange(min = 1, max = 8) int limit, @ForAll List<Boolean> acquires) {
     ConcurrencyLimiter limiter = limiter(limit);

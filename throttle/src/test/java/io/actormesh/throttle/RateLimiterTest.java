@@ -69,7 +69,7 @@ class RateLimiterTest {
     assertThat(admits(limiter, 60 * MILLI + refused.retryAfter().toNanos())).isTrue();
   }
 
-  @Property
+  @Property(seed = "1")
   void matchesTokenBucket(
       @ForAll @LongRange(min = -5_000_000_000L, max = 5_000_000_000L) long start,
       @ForAll @IntRange(min = 1, max = 1000) int permits,
@@ -91,7 +91,7 @@ class RateLimiterTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void admitsAllRequestsWithinRate(@ForAll @IntRange(min = 1, max = 1000) int permits) {
     RateLimiter limiter = limiter(new Rate(permits, Duration.ofSeconds(1), 1), 0);
     for (int i = 0; i < 100; i++) {

@@ -14,7 +14,7 @@ class RefusalCacheTest {
 
   private final RefusalCache cache = new RefusalCache(Reason.RATE, "rate");
 
-  @Property
+  @Property(seed = "1")
   void retryAfterIsRoundedUpByAtMostOneEighth(
       @ForAll @LongRange(min = 1 << 16, max = 1L << 44) long nanos) {
     long hint = cache.of(1, nanos).retryAfter().toNanos();

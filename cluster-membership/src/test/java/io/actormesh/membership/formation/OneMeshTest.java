@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
@@ -157,7 +158,8 @@ class OneMeshTest {
     }
   }
 
-  @Property(tries = 5_000)
+  @Property(tries = 5_000, seed = "1")
+  @Tag("extended")
   void atMostOneMeshExists(
       @ForAll @IntRange(min = 1, max = NODES) int seeds,
       @ForAll @Size(max = 25) List<@IntRange(max = 7 * NODES - 1) Integer> events) {

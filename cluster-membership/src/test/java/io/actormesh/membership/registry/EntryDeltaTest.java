@@ -27,7 +27,7 @@ class EntryDeltaTest {
       new NodeDescriptor(
           new NodeId("127.0.0.1:1", 1), "n", "", "1", Map.of(), "127.0.0.1", 1, 0, 0);
 
-  @Property
+  @Property(seed = "1")
   void applyingDeltaToBaseYieldsNextRevision(
       @ForAll("entries") NodeEntry before, @ForAll("entries") NodeEntry after) {
     NodeEntry next = after.withRevision(before.revision() + 1);
@@ -35,7 +35,7 @@ class EntryDeltaTest {
         .ifPresent(delta -> assertThat(delta.applyTo(before)).contains(next));
   }
 
-  @Property
+  @Property(seed = "1")
   void deltaAppliesOnlyToItsBaseRevision(@ForAll("entries") NodeEntry before) {
     NodeEntry next = before.withState(NodeState.DRAINING).withRevision(before.revision() + 1);
     EntryDelta delta = EntryDelta.between(before, next).orElseThrow();

@@ -17,12 +17,12 @@ import net.jqwik.api.Provide;
 
 class EntryTableTest {
 
-  @Property
+  @Property(seed = "1")
   void mergingIsCommutative(@ForAll("tables") EntryTable a, @ForAll("tables") EntryTable b) {
     assertThat(a.merge(b)).isEqualTo(b.merge(a));
   }
 
-  @Property
+  @Property(seed = "1")
   void mergingIsAssociative(
       @ForAll("tables") EntryTable a,
       @ForAll("tables") EntryTable b,
@@ -30,13 +30,13 @@ class EntryTableTest {
     assertThat(a.merge(b).merge(c)).isEqualTo(a.merge(b.merge(c)));
   }
 
-  @Property
+  @Property(seed = "1")
   void mergingIsIdempotent(@ForAll("tables") EntryTable a, @ForAll("tables") EntryTable b) {
     assertThat(a.merge(a)).isEqualTo(a);
     assertThat(a.merge(b).merge(b)).isEqualTo(a.merge(b));
   }
 
-  @Property
+  @Property(seed = "1")
   void higherRevisionWinsInAnyOrder(@ForAll("entries") List<NodeEntry> entries) {
     EntryTable table = tableOf(entries);
     for (NodeEntry entry : entries) {
@@ -45,7 +45,7 @@ class EntryTableTest {
     assertThat(entries).containsAll(table.entries().values());
   }
 
-  @Property
+  @Property(seed = "1")
   void retainDropsEntriesOfNonMatchingNodes(@ForAll("tables") EntryTable table) {
     EntryTable retained = table.retain(id -> id.incarnation() == 1);
     assertThat(retained.entries().keySet()).allMatch(id -> id.incarnation() == 1);

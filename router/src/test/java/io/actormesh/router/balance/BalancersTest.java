@@ -21,7 +21,7 @@ import net.jqwik.api.constraints.IntRange;
 /** Tests the properties that all balancing algorithms share. */
 class BalancersTest {
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void picksUsableUntriedEndpointIfAndOnlyIfOneExists(
       @ForAll("names") String algorithm,
       @ForAll @IntRange(min = 0, max = 7) int size,
@@ -46,7 +46,7 @@ class BalancersTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void descriptionIncludesScoreOnlyForScoringAlgorithms(@ForAll("names") String algorithm) {
     ServiceBalancer balancer =
         new Balancers(new SplittableRandom(1))

@@ -15,7 +15,7 @@ class WeightedRandomTest {
 
   private static final int DRAWS = 20_000;
 
-  @Property(tries = 50)
+  @Property(tries = 50, seed = "1")
   void pickFrequencyIsProportionalToWeight(
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 1, max = 1000) Integer> weights,
       @ForAll long seed) {

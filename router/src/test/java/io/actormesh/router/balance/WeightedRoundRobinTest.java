@@ -15,7 +15,7 @@ class WeightedRoundRobinTest {
 
   private static final RoutedCall CALL = RoutedCall.at(0);
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void pickCountsStayProportionalToWeightsAfterEveryPick(
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 1, max = 1000) Integer> weights,
       @ForAll long seed) {

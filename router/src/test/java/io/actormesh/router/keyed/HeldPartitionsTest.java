@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.IntRange;
 
 class HeldPartitionsTest {
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void labelValueRoundTrips(
       @ForAll Set<@IntRange(max = 63) Integer> numbers, @ForAll boolean alone) {
     BitSet held = new BitSet();

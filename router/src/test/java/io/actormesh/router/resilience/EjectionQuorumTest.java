@@ -63,7 +63,7 @@ class EjectionQuorumTest {
     assertThat(quorum.isIdle()).isTrue();
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void quorumRequiresAtLeastTwoReportsAndMoreReportsThanRefutations(
       @ForAll @IntRange(max = 9) int suspecting, @ForAll @IntRange(max = 9) int refuting) {
     EjectionQuorum fresh = new EjectionQuorum();

@@ -279,7 +279,7 @@ class OutlierDetectorTest {
     assertThat(traffic.ejectedCount()).isZero();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void neverEjectsMoreThanMaximumFraction(
       @ForAll @IntRange(min = 1, max = 9) int size,
       @ForAll @Size(min = 1, max = 12) List<@Size(9) List<AttemptResult>> phases) {

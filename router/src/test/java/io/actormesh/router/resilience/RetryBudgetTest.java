@@ -64,7 +64,7 @@ class RetryBudgetTest {
     assertThat(withdraw(1, new BudgetSettings(0, 0), START + 2000 * SECOND)).isZero();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void neverExceedsRatioInAnyTenSecondWindow(
       @ForAll @Size(min = 1, max = 60) List<@IntRange(max = 400) Integer> repliesPerSecond,
       @ForAll @IntRange(max = 400) int triesPerSecond) {

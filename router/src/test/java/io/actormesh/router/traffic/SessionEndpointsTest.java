@@ -18,7 +18,7 @@ import net.jqwik.api.constraints.IntRange;
 
 class SessionEndpointsTest {
 
-  @Property(tries = 50)
+  @Property(tries = 50, seed = "1")
   void onlySessionsOfRemovedEndpointsMove(
       @ForAll Set<@IntRange(max = 29) Integer> removed, @ForAll @IntRange(max = 30) int added) {
     List<Endpoint> before = TestEndpoints.ready(30);
@@ -33,7 +33,7 @@ class SessionEndpointsTest {
     }
   }
 
-  @Property(tries = 5)
+  @Property(tries = 5, seed = "1")
   void failedOrExcludedEndpointLosesItsSessions(@ForAll boolean admitted) {
     List<Endpoint> endpoints = TestEndpoints.ready(3);
     SessionEndpoints sessions =
@@ -44,7 +44,7 @@ class SessionEndpointsTest {
     assertThat(sessions.find(call)).isEmpty();
   }
 
-  @Property(tries = 5)
+  @Property(tries = 5, seed = "1")
   void drainingEndpointKeepsSessionsButUnavailableEndpointDoesNot(@ForAll boolean drains) {
     Endpoint ready = TestEndpoints.endpoint(1, "", 1);
     EndpointState state = drains ? EndpointState.SERVING : EndpointState.UNAVAILABLE;

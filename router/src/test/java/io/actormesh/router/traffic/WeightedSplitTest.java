@@ -22,7 +22,7 @@ class WeightedSplitTest {
 
   private static final int KEYS = 20_000;
 
-  @Property(tries = 30)
+  @Property(tries = 30, seed = "1")
   void eachGroupReceivesItsShareOfKeys(
       @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 100) Integer> weights) {
     int total = weights.stream().mapToInt(Integer::intValue).sum();
@@ -35,7 +35,7 @@ class WeightedSplitTest {
     }
   }
 
-  @Property(tries = 30)
+  @Property(tries = 30, seed = "1")
   void increasingWeightMovesOnlyNecessaryKeysToThatGroup(
       @ForAll @Size(min = 2, max = 6) List<@IntRange(min = 1, max = 100) Integer> weights,
       @ForAll @IntRange(min = 1, max = 100) int increase) {

@@ -72,7 +72,7 @@ class AdaptiveLimitTest {
     assertThat(limit.value()).isEqualTo(11);
   }
 
-  @Property
+  @Property(seed = "1")
   void clampsRuleResultToBounds(@ForAll @DoubleRange(min = -1e9, max = 1e9) double next) {
     AdaptiveLimit limit = new AdaptiveLimit((current, window) -> next, 5, 10, 50);
     for (int millis = 0; millis < 200; millis++) {

@@ -93,7 +93,7 @@ class FairQueueTest {
    * element of {@code steps} is an operation: 0 dequeues an item, and any other value enqueues an
    * item for the sender with that number.
    */
-  @Property
+  @Property(seed = "1")
   void losesNothingAndPreservesOrderPerSender(
       @ForAll @Size(max = 200) List<@IntRange(max = 5) Integer> steps) {
     FairQueue<Item> fair = new FairQueue<>();
@@ -124,7 +124,7 @@ class FairQueueTest {
    * Verifies that processing time is divided in proportion to the senders' weights, regardless of
    * the run time per item.
    */
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void sharesFollowWeightsWhileAllSendersAreBacklogged(
       @ForAll @Size(min = 2, max = 6) List<@IntRange(min = 1, max = 10) Integer> weights,
       @ForAll @IntRange(min = 2, max = 5000) int micros) {

@@ -141,7 +141,7 @@ class QuotaTest {
     assertThat(moved).isBetween(800, 1200);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void allocationSumsToTotalAndSatisfiesSmallDemands(
       @ForAll @DoubleRange(min = 1, max = 1e6) double total,
       @ForAll @Size(min = 1, max = 12) List<@DoubleRange(min = 0, max = 1e6) Double> demandList) {

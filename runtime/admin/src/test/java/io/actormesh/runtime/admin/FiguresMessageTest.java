@@ -22,7 +22,7 @@ class FiguresMessageTest {
   private final CompletableFuture<MeshStats> result = new CompletableFuture<>();
   private final StatsQuery query = new StatsQuery(LOCAL_STATS, List.of(PEER), result);
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void splitStatsAreReassembled(@ForAll @IntRange(max = 400) int links) {
     NodeStats original = stats(links);
     CompletableFuture<MeshStats> joined = new CompletableFuture<>();

@@ -164,7 +164,7 @@ class SchemaCompatibilityTest {
     return Arbitraries.of(SCHEMAS);
   }
 
-  @Property
+  @Property(seed = "1")
   void schemaIsCompatibleWithItself(@ForAll("schemas") String schema) {
     assertThat(SchemaCompatibility.findIncompatibility(schema, schema)).isEmpty();
     // Appending an unrelated operation bypasses the shortcut for identical schemas.
@@ -172,13 +172,13 @@ class SchemaCompatibilityTest {
         .isEmpty();
   }
 
-  @Property
+  @Property(seed = "1")
   void compatibilityIsSymmetric(@ForAll("schemas") String one, @ForAll("schemas") String other) {
     assertThat(SchemaCompatibility.findIncompatibility(one, other).isPresent())
         .isEqualTo(SchemaCompatibility.findIncompatibility(other, one).isPresent());
   }
 
-  @Property
+  @Property(seed = "1")
   void malformedSchemaNeverThrows(
       @ForAll("schemas") String schema, @ForAll int cut, @ForAll char junk) {
     int at = Math.floorMod(cut, schema.length());

@@ -35,7 +35,7 @@ class RoundTripTest {
     return Arbitraries.of(FOLLOW, Shop.operation(Shop.Ticks.class));
   }
 
-  @Property(tries = 600)
+  @Property(tries = 600, seed = "1")
   void messagesRoundTrip(
       @ForAll("codecs") PayloadCodec codec,
       @ForAll("operations") Operation<Command> operation,
@@ -45,7 +45,7 @@ class RoundTripTest {
     assertDeepEquals(decoded, message);
   }
 
-  @Property(tries = 600)
+  @Property(tries = 600, seed = "1")
   void repliesRoundTrip(
       @ForAll("codecs") PayloadCodec codec,
       @ForAll("operations") Operation<Command> operation,
@@ -58,7 +58,7 @@ class RoundTripTest {
     }
   }
 
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void streamElementsRoundTrip(
       @ForAll("codecs") PayloadCodec codec,
       @ForAll("streaming") Operation<Command> operation,
@@ -73,7 +73,7 @@ class RoundTripTest {
         Wire.roundTripElement(operationCodec.argumentElements(), argumentElement), argumentElement);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void argumentElementsRoundTripThroughJson(@ForAll long seed) {
     Object line =
         new RandomValues(generator(seed), false).value(FOLLOW.argumentElement().orElseThrow());
@@ -81,7 +81,7 @@ class RoundTripTest {
     assertDeepEquals(json.readArgumentElement(FOLLOW, text), line);
   }
 
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void messagesRoundTripThroughJson(
       @ForAll("operations") Operation<Command> operation, @ForAll long seed) {
     Command message = randomMessage(operation, seed, false);

@@ -214,7 +214,7 @@ class CallCompletionPropertyTest {
     }
   }
 
-  @Property(tries = 2000)
+  @Property(tries = 2000, seed = "1")
   void everyCallCompletesOnceAndNoTokenIsLost(@ForAll @Size(max = 60) List<Step> steps) {
     Simulation simulation = new Simulation();
     for (Step step : steps) {

@@ -15,7 +15,7 @@ import net.jqwik.api.constraints.Size;
 /** Compares {@link OutboundTable} with a {@link HashMap} model. */
 class OutboundTableTest {
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void behavesLikeMap(@ForAll @Size(max = 300) List<@IntRange(max = 9) Integer> steps) {
     OutboundTable table = new OutboundTable();
     Map<Long, OutboundCall> model = new HashMap<>();

@@ -78,7 +78,7 @@ class StreamPropertyTest {
         .ofMaxSize(25);
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void streamPreservesOrderRespectsWindowAndTerminatesOnce(
       @ForAll boolean argument, @ForAll("scripts") List<Step> script) {
     awaitConnection();

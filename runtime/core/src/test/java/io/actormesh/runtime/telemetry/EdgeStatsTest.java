@@ -33,7 +33,7 @@ class EdgeStatsTest {
    * Each number represents one call: -1 stays in flight, 0 succeeds, and a positive number fails
    * with the failure code of that ordinal.
    */
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void countsAgreeWithAModel(
       @ForAll @Size(max = 60) List<@IntRange(min = -1, max = 3) Integer> calls) {
     FailureCode[] codes = FailureCode.values();

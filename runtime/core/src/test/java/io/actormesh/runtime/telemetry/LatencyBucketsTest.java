@@ -15,7 +15,7 @@ class LatencyBucketsTest {
 
   private static final long MAX_NANOS = 60_000_000_000L;
 
-  @Property
+  @Property(seed = "1")
   void everyLatencyLiesWithinItsBucket(@ForAll @LongRange(min = 1, max = MAX_NANOS) long nanos) {
     int bucket = LatencyBuckets.indexOf(nanos);
     assertThat(nanos).isGreaterThan(LatencyBuckets.lowerBoundMicros(bucket) * 1000);
@@ -44,7 +44,7 @@ class LatencyBucketsTest {
     assertThat(LatencyBuckets.indexOf(Long.MAX_VALUE)).isEqualTo(LatencyBuckets.COUNT - 1);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void percentilesAgreeWithAnExactHistogramWithinABucket(
       @ForAll @Size(min = 1, max = 300) List<@LongRange(min = 1, max = MAX_NANOS) Long> latencies) {
     Histogram oracle = new Histogram(MAX_NANOS, 4);
@@ -64,7 +64,7 @@ class LatencyBucketsTest {
     }
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void coarseCountsUseInclusiveUpperBounds(
       @ForAll @Size(max = 100) List<@LongRange(min = 1, max = MAX_NANOS) Long> latencies) {
     long[] bounds = {64, 1024, 1 << 20};

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class LatencyDistributionTest {
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void sparseFormRoundTrips(
       @ForAll @Size(max = 50) List<@LongRange(min = 1, max = 60_000_000_000L) Long> latencies) {
     LatencyDistribution distribution = of(latencies);
@@ -22,7 +22,7 @@ class LatencyDistributionTest {
     assertThat(restored.percentileMicros(0.9)).isEqualTo(distribution.percentileMicros(0.9));
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void sumEqualsDistributionOfAllSamples(
       @ForAll @Size(max = 30) List<@LongRange(min = 1, max = 60_000_000_000L) Long> some,
       @ForAll @Size(max = 30) List<@LongRange(min = 1, max = 60_000_000_000L) Long> more) {

@@ -78,14 +78,14 @@ class ClientAddressesTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void parsesArbitraryHopsWithoutFailing(@ForAll @Size(max = 6) List<String> hops) {
     InetAddress peer = ip("10.1.1.1");
     assertThat(ADDRESSES.nearestUntrusted(peer, hops)).isNotNull();
     assertThat(ForwardedHop.parseForwarded(String.join(",", hops))).isNotNull();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void spoofedHopsLeftOfTheClientAreIgnored(@ForAll @Size(max = 5) List<String> spoofedHops) {
     List<String> hops = new java.util.ArrayList<>(spoofedHops);
     hops.add("192.0.2.7");

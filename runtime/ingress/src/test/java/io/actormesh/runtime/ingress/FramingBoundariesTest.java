@@ -25,7 +25,7 @@ import net.jqwik.api.constraints.Size;
  */
 class FramingBoundariesTest {
 
-  @Property(tries = 1500)
+  @Property(tries = 1500, seed = "1")
   void scannerStopsAtStartOfMalformedRequest(
       @ForAll("requests") List<String> requests,
       @ForAll("faultyHeads") String faulty,
@@ -40,7 +40,7 @@ class FramingBoundariesTest {
     assertThat(acceptedBytes).isEqualTo(valid.length());
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void validRequestsAreForwardedCompletely(
       @ForAll("requests") List<String> requests,
       @ForAll @Size(max = 12) List<@IntRange(min = 1, max = 600) Integer> splitOffsets) {

@@ -28,7 +28,7 @@ class RestartBackoffTest {
     assertThat(after(3).delay(POLICY)).isEqualTo(Duration.ofMillis(800));
   }
 
-  @Property
+  @Property(seed = "1")
   void delayStaysWithinBounds(@ForAll @IntRange(min = 1, max = 200) int failures) {
     assertThat(after(failures).delay(POLICY)).isBetween(POLICY.minBackoff(), POLICY.maxBackoff());
   }

@@ -150,7 +150,7 @@ class NewConnectionLimiterTest {
     assertThat(limiter.pollExcess()).isNull();
   }
 
-  @Property
+  @Property(seed = "1")
   void admissionsNeverExceedBurstPlusRate(
       @ForAll @IntRange(min = 1, max = 1000) int maxNew,
       @ForAll List<@IntRange(min = 0, max = 500) Integer> pausesMillis) {

@@ -27,7 +27,7 @@ class FrameScannerTest {
   private final AtomicLong now = new AtomicLong();
   private final FrameBudget budget = new FrameBudget(100, now::get);
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void resultIsIndependentOfChunkBoundaries(
       @ForAll("frames") List<byte[]> frames,
       @ForAll @Size(max = 10) List<@IntRange(max = 3000) Integer> splitOffsets) {

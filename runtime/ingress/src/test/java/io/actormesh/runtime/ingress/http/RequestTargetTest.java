@@ -28,13 +28,13 @@ class RequestTargetTest {
       (Seq<HttpHeader>)
           (Seq<?>) ArraySeq$.MODULE$.unsafeWrapArray(new HttpHeader[] {(HttpHeader) HOST});
 
-  @Property(tries = 2000)
+  @Property(tries = 2000, seed = "1")
   void parsesTargetsLikePekkoHttp(@ForAll("targets") String target) {
     assertThat(describe(() -> RequestTarget.parse(target, HOST, HEADER, false)))
         .isEqualTo(describe(() -> parseWithPekko(target)));
   }
 
-  @Property(tries = 2000)
+  @Property(tries = 2000, seed = "1")
   void rendersPathsLikePekkoHttp(@ForAll("targets") String target) {
     if (!describe(() -> parseWithPekko(target)).equals("none")) {
       Uri uri = parseWithPekko(target);

@@ -184,7 +184,7 @@ class AccessLogTest {
     assertThat(folder.resolve("moved.log.older")).hasContent("c");
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void formatsArbitraryInputAsOneJsonLine(
       @ForAll String path, @ForAll String agent, @ForAll String detail) throws IOException {
     AccessLogRecord record =

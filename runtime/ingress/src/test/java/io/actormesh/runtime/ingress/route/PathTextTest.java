@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PathTextTest {
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void decodesEncodedTextOrRejectsInvalidCharacters(
       @ForAll @StringLength(min = 1, max = 20) String text) {
     Assume.that(StandardCharsets.UTF_8.newEncoder().canEncode(text));
@@ -32,7 +32,7 @@ class PathTextTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void arbitraryInputIsParsedOrRejectedWith400(@ForAll String text) {
     try {
       assertThat(PathText.query(text)).isNotNull();

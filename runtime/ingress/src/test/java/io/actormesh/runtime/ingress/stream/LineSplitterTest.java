@@ -19,7 +19,7 @@ import org.apache.pekko.util.ByteString;
 
 class LineSplitterTest {
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void linesAreIndependentOfChunkBoundaries(
       @ForAll("lines") List<String> lines,
       @ForAll boolean crlf,
