@@ -797,12 +797,30 @@
       </build>
     </profile>
 
-    <!-- Used by ./test without options. Excludes tests that need external programs, root privileges or many JVMs. -->
+    <!-- The quick suite, which ./test runs without options. It omits the formatter and Error Prone, which take much
+         longer than compilation. It uses fewer test JVMs, because each one needs several seconds to load Pekko. -->
     <profile>
       <id>basic</id>
       <properties>
         <test.excludedGroups>soak,extended</test.excludedGroups>
+        <test.forks>1</test.forks>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override">
+                <arg>-parameters</arg>
+                <arg>${xlint}</arg>
+                <arg>-Werror</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Includes the long-running tests, which are tagged "soak". -->

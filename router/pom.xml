@@ -14,6 +14,8 @@
 
   <properties>
     <automatic.module.name>io.actormesh.router</automatic.module.name>
+    <!-- Downstream modules wait for this module, so its tests can use both cores in every suite. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -16,7 +16,7 @@
   <properties>
     <automatic.module.name>io.actormesh.runtime.ingress</automatic.module.name>
     <!-- Downstream modules wait for this module, so nothing else runs concurrently with its tests. -->
-    <test.forks>4</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
+    <test.class-archive>${project.build.directory}/class-archive</test.class-archive>
   </properties>
 
   <dependencies>
@@ -111,7 +112,7 @@
             <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
             <!-- Allows extra time for the first test class that starts a JVM, which also creates the CDS archive. -->
             <junit.jupiter.execution.timeout.default>3 m</junit.jupiter.execution.timeout.default>
-            <jvm-mesh.class-archive>${project.build.directory}/class-archive</jvm-mesh.class-archive>
+            <jvm-mesh.class-archive>${test.class-archive}</jvm-mesh.class-archive>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -124,6 +125,8 @@
       <id>basic</id>
       <properties>
         <mdep.skip>true</mdep.skip>
+        <!-- Creating the archive takes longer than it saves for one mesh. -->
+        <test.class-archive/>
       </properties>
       <dependencies>
         <dependency>

@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests cluster formation and joining through seed nodes. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class FormationTest {
 
   /** The resource lock that prevents CPU-intensive tests from running concurrently. */

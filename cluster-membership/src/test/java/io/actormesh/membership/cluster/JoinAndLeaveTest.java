@@ -20,12 +20,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests nodes that join late, leave gracefully, or crash. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class JoinAndLeaveTest {
 
   private final List<TestNode> nodes = new ArrayList<>();

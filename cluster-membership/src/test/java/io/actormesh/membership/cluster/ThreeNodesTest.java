@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -151,6 +152,7 @@ class ThreeNodesTest {
   }
 
   @Test
+  @Tag("extended")
   void nodeWithStarvedDispatcherStaysReachableAndKeepsPublishing() {
     CountDownLatch release = new CountDownLatch(1);
     try {

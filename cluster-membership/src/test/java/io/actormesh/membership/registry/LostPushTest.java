@@ -35,12 +35,14 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests registry replication between two nodes when the direct messages of one node are lost. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class LostPushTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

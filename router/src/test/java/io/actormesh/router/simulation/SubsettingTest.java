@@ -14,11 +14,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests subsetting in virtual time. A server of weight 1 can process 800 calls per second. */
+@Tag("extended")
 class SubsettingTest {
 
   private static final int SERVERS = 60;

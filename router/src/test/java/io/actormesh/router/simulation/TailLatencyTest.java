@@ -3,11 +3,13 @@ package io.actormesh.router.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs short versions of the scenarios in {@link BalancingReport}. */
+@Tag("extended")
 class TailLatencyTest {
 
   private static final long SEED = 1;

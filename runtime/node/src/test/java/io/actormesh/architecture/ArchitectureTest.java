@@ -16,6 +16,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.NullMarked;
  * other libraries are on its class path.
  */
 @AnalyzeClasses(packages = "io.actormesh", importOptions = DoNotIncludeTests.class)
+@ArchTag("extended")
 class ArchitectureTest {
   private static final String MEMBERSHIP = "io.actormesh.membership..";
   private static final String ROUTER = "io.actormesh.router..";

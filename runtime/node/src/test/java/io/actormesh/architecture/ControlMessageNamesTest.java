@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * and enum constants. A rename would pass all tests in which the nodes run the same release, but
  * would break a rolling update.
  */
+@Tag("extended")
 class ControlMessageNamesTest {
 
   private static final Path EXPECTED = Path.of("src/test/resources/control-message-names.txt");

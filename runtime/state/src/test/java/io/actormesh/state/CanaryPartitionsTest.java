@@ -10,10 +10,12 @@ import io.actormesh.testkit.MeshCluster;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class CanaryPartitionsTest {
 
   @Test

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the application of the guide "Coming from Pekko". Only node 1 hosts the entities. */
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
           ]
         }
         """)
+@Tag("extended")
 class ComingFromPekkoTest {
 
   private static final String LIBRARIAN = "desk-0123456789abcdef";

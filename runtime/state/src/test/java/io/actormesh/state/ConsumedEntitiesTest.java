@@ -18,11 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the erasure and the persistence IDs of entities whose events have a consumer. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class ConsumedEntitiesTest {
 
   private static final ServiceContract<Diary.Command> ARCHIVE = Diary.contract("archive");

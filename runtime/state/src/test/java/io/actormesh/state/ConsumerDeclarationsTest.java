@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that invalid consumers prevent the start of a node. */
+@Tag("extended")
 class ConsumerDeclarationsTest {
 
   private static void consume(
@@ -76,7 +77,6 @@ class ConsumerDeclarationsTest {
   }
 
   @Test
-  @Tag("extended")
   void unsupportedDatabaseIsRejected() throws Exception {
     MariaDbServer database = MariaDbServer.start();
     try {

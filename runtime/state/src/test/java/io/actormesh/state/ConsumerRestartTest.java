@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests consumers across restarts of the whole mesh, with changing declarations. */
+@Tag("extended")
 class ConsumerRestartTest {
   private static final List<String> KEYS = IntStream.range(0, 50).mapToObj(i -> "k" + i).toList();
 

@@ -19,9 +19,11 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests services whose keys, factories or stored types are easy to get wrong. */
+@Tag("extended")
 class DeclarationsTest {
 
   private static final String URL =

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a node stores its carts in the embedded database if no database URL is configured. */
 @JvmMeshTest(CartNode.class)
+@Tag("extended")
 class EmbeddedStateTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -11,10 +11,12 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.state.TopicMesh.Note;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a topic on a single node with the embedded database. */
+@Tag("extended")
 class EmbeddedTopicTest {
 
   private final Inbox mail = new Inbox("mail");

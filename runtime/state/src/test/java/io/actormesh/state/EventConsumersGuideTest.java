@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the code of docs/how-to/event-consumers.md, and the calls that handlers make. */
@@ -66,6 +67,7 @@ class EventConsumersGuideTest {
   }
 
   @Test
+  @Tag("extended")
   void redeliveryOnAnotherNodeAppliesEachCallOnce(MeshCluster mesh) {
     CompletableFuture<Done> cured = new CompletableFuture<>();
     READER.on(

@@ -1,6 +1,9 @@
 package io.actormesh.state;
 
+import org.junit.jupiter.api.Tag;
+
 /** Tests the delivery of events on H2. */
+@Tag("extended")
 class H2ConsumerDeliveryTest extends ConsumerDeliveryContract {
 
   @Override

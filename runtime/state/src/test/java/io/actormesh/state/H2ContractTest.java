@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs {@link DatabaseContract} on H2, along with the entity and reminder tests that do not depend
  * on the database.
  */
+@Tag("extended")
 class H2ContractTest extends DatabaseContract {
 
   private static final String URL =

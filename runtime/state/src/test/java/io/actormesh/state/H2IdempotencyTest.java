@@ -1,7 +1,9 @@
 package io.actormesh.state;
 
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 
+@Tag("extended")
 class H2IdempotencyTest extends IdempotencyContract {
 
   @Override

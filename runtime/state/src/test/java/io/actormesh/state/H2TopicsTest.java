@@ -1,6 +1,9 @@
 package io.actormesh.state;
 
+import org.junit.jupiter.api.Tag;
+
 /** Runs the tests of topics on H2. */
+@Tag("extended")
 class H2TopicsTest extends TopicDeliveryContract {
 
   @Override

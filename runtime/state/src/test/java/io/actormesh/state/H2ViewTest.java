@@ -5,8 +5,10 @@ import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 @MeshTest(nodes = 3)
+@Tag("extended")
 class H2ViewTest extends ViewContract {
 
   private static MeshCluster mesh;

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests each guarantee of the service host with every kind of behavior and every placement. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("extended")
 class HostGuaranteesTest {
 
   private static final String KEY = "k";

@@ -14,9 +14,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the declarations of deduplicated operations that a node rejects at startup. */
+@Tag("extended")
 class IdempotencyStartupTest {
 
   private static void assertRejected(String settings, NodeSetup setup, String message) {

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/how-to/migrate-a-journal.md, including each rollback. */
 @Timeout(300)
+@Tag("extended")
 class JournalMigrationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -100,7 +101,6 @@ class JournalMigrationTest {
   }
 
   @Test
-  @Tag("extended")
   void postgresql() throws Exception {
     try (PostgresServer server = PostgresServer.start()) {
       url = server.url();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests reminders in a mesh whose nodes share an in-memory database. */
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
         actormesh.services.lease.access.default = deny
         actormesh.services.lease.access.rules = [{ allow = ["node:*"] }]
         """)
+@Tag("extended")
 class RemindersTest {
 
   /** A service that ignores the ID in the messages, and takes the key from the client. */

@@ -10,11 +10,13 @@ import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @JvmMeshTest(value = CartNode.class, seeds = 1)
+@Tag("extended")
 class StartLogTest {
 
   @Test

@@ -24,6 +24,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests invalid and conflicting declarations of topics, and their access rules. */
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
           unhosted.deadline = 500 ms
         }
         """)
+@Tag("extended")
 class TopicDeclarationsTest {
 
   interface Old {

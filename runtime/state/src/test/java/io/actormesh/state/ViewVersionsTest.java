@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The creation, replacement and retirement of the versions of a view. */
+@Tag("extended")
 class ViewVersionsTest {
 
   /** The row of version 2. {@code version} is the version from which it was read. */
@@ -93,7 +94,6 @@ class ViewVersionsTest {
   }
 
   @Test
-  @Tag("extended")
   @Timeout(value = 3, unit = MINUTES)
   void versionIsReplacedAndRetiredOnPostgres() throws Exception {
     try (PostgresServer database = PostgresServer.start()) {

@@ -48,6 +48,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * callers on other nodes. No serialization is configured.
  */
 @MeshTest(nodes = 3, config = "actormesh.services.kryo.codec = kryo")
+@Tag("extended")
 class ActorReferencesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

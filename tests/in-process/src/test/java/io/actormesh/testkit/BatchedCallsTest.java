@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * hosts the service.
  */
 @MeshTest(nodes = 2, config = "actormesh.services.greeter.deadline = 60 s")
+@Tag("extended")
 class BatchedCallsTest {
 
   private static final int BURST = 32;

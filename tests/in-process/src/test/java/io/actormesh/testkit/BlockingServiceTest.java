@@ -21,11 +21,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests services that block, on their own thread pool and on the shared pool. */
+@Tag("extended")
 class BlockingServiceTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

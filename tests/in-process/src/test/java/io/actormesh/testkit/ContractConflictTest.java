@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * version of it.
  */
 @MeshTest(nodes = 2, config = "actormesh.cluster.registry.confirm-timeout = 20 s")
+@Tag("extended")
 class ContractConflictTest {
 
   private final HttpClient http = HttpClient.newHttpClient();

@@ -17,10 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests draining node 1 through the admin port of node 0. */
 @MeshTest(nodes = 2, config = "actormesh.services.desk.deadline = 20 s")
+@Tag("extended")
 class DrainByAdminTest {
 
   private static final ServiceContract<Command> DESK = ServiceContract.of("desk", Command.class);

@@ -40,9 +40,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses, failures and retries of {@link ExternalClient}. */
+@Tag("extended")
 class ExternalClientTest {
 
   private static final int WARM_UP_REQUESTS = 40;

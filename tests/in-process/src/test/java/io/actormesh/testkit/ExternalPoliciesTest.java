@@ -25,9 +25,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that policies, health checks and diagnostics apply to external services. */
+@Tag("extended")
 class ExternalPoliciesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

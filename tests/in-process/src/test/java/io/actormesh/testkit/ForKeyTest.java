@@ -35,6 +35,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a keyed service whose messages contain no key. Node 0 only calls the services. */
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Test;
           mirror = [{ to = "zone:other" }]
         }
         """)
+@Tag("extended")
 class ForKeyTest {
 
   sealed interface Relay {}

@@ -19,12 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a service whose health check fails first on one node and then on both nodes. */
 @MeshTest(
     nodes = 2,
     config = "actormesh.services.greeter.health { interval = 100 ms, timeout = 2 s }")
+@Tag("extended")
 class HealthCheckTest {
 
   private static final Map<Integer, String> FAILURES =

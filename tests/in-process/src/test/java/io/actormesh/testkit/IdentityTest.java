@@ -14,6 +14,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 @MeshTest(
     nodes = 2,
     config = "actormesh.ingress.auth.api-keys.keys.ann.sha256 = " + IdentityTest.HASH_OF_KEY)
+@Tag("extended")
 class IdentityTest {
 
   /** The SHA-256 hash of the API key {@code key}. */

@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a keyed service. Nodes 0 to 2 host its entities, and node 3 only calls it. */
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Test;
           keyed { idle-after = 3 s, calls-per-key = 4 }
         }
         """)
+@Tag("extended")
 class KeyedPlacementTest {
 
   private static final int CALLER = 3;

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.Address;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests a node that joins while too many nodes are unreachable to read the policies from a
  * majority.
  */
+@Tag("extended")
 class LateNodeTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(25);

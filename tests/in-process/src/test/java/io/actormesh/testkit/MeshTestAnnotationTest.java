@@ -15,11 +15,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 @MeshTest(nodes = 2, config = "actormesh.services.greeter.instances = 2")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("extended")
 class MeshTestAnnotationTest {
 
   private static String systemName = "";

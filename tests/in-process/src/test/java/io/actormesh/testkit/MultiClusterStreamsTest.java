@@ -29,10 +29,12 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests streaming calls that fail over from east to west. */
+@Tag("extended")
 class MultiClusterStreamsTest {
 
   /** An upper bound for the small elements in all buffers between a producer and its reader. */

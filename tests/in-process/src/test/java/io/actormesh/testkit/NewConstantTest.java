@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 @MeshTest(nodes = 2)
 @SuppressWarnings("SameNameButDifferent") // Both contract versions use the same type names.
+@Tag("extended")
 class NewConstantTest {
   interface Old {
     ServiceContract<Command> CONTRACT = ServiceContract.of("orders", Command.class);

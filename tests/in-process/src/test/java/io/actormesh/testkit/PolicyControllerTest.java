@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @MeshTest(nodes = 3, config = "actormesh.services.greeter.deadline = 9 s")
+@Tag("extended")
 class PolicyControllerTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

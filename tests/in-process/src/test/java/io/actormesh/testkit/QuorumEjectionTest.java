@@ -23,6 +23,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
           ejection { base-time = 1 s, max-time = 1 s }
         }
         """)
+@Tag("extended")
 class QuorumEjectionTest {
 
   private static final ServiceContract<Command> CLERK = ServiceContract.of("clerk", Command.class);

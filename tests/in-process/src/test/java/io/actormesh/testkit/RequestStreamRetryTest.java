@@ -16,12 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the retry of a call with a request stream when the node that received the call crashes. */
 @MeshTest(
     nodes = 4,
     config = "actormesh.services.mill.operations.grind { idempotent = true, max-attempts = 3 }")
+@Tag("extended")
 class RequestStreamRetryTest {
 
   private static final int ELEMENTS = 100;

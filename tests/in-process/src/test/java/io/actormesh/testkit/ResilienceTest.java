@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests calls across nodes when deadlines expire, instances restart and nodes leave. */
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
           greeter.retry { budget = 0, per-second = 0 }
         }
         """)
+@Tag("extended")
 class ResilienceTest {
 
   private static final int CALLER = 3;

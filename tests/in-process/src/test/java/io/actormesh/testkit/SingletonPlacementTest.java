@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a singleton service. Nodes 0 to 2 can host it, and node 3 only calls it. */
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
           services.till { deadline = 20 s, throttle.moving-calls = 8 }
         }
         """)
+@Tag("extended")
 class SingletonPlacementTest {
 
   private static final int CALLER = 3;

@@ -37,6 +37,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
           }
         }
         """)
+@Tag("extended")
 class StreamLimitsTest {
 
   private static ActorTestKit kit;

@@ -10,11 +10,13 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the streams of a service that runs on the links' event loop and uses the Kryo codec. */
 @MeshTest(nodes = 2, config = "actormesh.services.default { codec = kryo, execution = event-loop }")
+@Tag("extended")
 class StreamsOnEventLoopTest {
 
   @EachNode

@@ -36,6 +36,7 @@ import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * over a link from node 1.
  */
 @MeshTest(nodes = 2, config = "actormesh.drain { quiet-period = 0 s, stream-patience = 500 ms }")
+@Tag("extended")
 class StreamsTest {
 
   private static ActorTestKit kit;

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests subsets of two nodes in a mesh of five nodes, all of which host and call the service. */
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
         """
         actormesh.services.default.balance { subset-size = 2, slow-start.window = 0 s }
         """)
+@Tag("extended")
 class SubsettingMeshTest {
 
   private static final ServiceContract<Command> CLERK = ServiceContract.of("clerk", Command.class);

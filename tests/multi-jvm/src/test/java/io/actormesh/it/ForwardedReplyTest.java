@@ -21,6 +21,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
     config =
         "pekko.actor.serialization-bindings { "
             + "\"io.actormesh.it.ForwardedReplyTest$Wire\" = jackson-cbor }")
+@Tag("extended")
 class ForwardedReplyTest {
 
   /** A marker for messages that are sent over Artery. */

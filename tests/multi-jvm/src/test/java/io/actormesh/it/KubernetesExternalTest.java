@@ -26,6 +26,7 @@ import java.util.Set;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node runs in a separate JVM, because it reads the API's address from the process environment.
  */
 @JvmMeshTest(ProbeNode.class)
+@Tag("extended")
 class KubernetesExternalTest {
 
   private static final String CONFIG =

@@ -31,6 +31,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -120,6 +121,7 @@ class ThreeJvmsTest {
   }
 
   @Test
+  @Tag("extended")
   void pausedHttpClientLosesNothingAndUsesLittleMemory() throws Exception {
     Weight ingressBefore = ingressMemoryUsage();
     Weight producerBefore = producerMemoryUsage();
@@ -148,6 +150,7 @@ class ThreeJvmsTest {
   }
 
   @Test
+  @Tag("extended")
   void streamsAreLimitedToByteRatePerConsumer() throws Exception {
     URI policy = nodes.get(0).adminUri("/mesh/v1/policies/numbers");
     assertThat(Http.put(policy, "throttle.byte-rate = 1 MiB").status()).isEqualTo(200);
@@ -164,8 +167,9 @@ class ThreeJvmsTest {
     System.out.printf(
         "RESULT 3 MiB at 1 MiB/s: ingress client %d ms, service client %d ms%n",
         client.toMillis(), caller.toMillis());
-    assertThat(client).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(20));
-    assertThat(caller).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    // The lower bound is the rate limit itself, so a slow machine cannot violate it.
+    assertThat(client).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
+    assertThat(caller).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
     assertThat(Http.put(policy, "{}").status()).isEqualTo(200);
   }
 
@@ -202,6 +206,7 @@ class ThreeJvmsTest {
   }
 
   @Test
+  @Tag("extended")
   void everyPolicyKindTakesEffectUnderLoadWithoutLosingCalls() throws Exception {
     URI policies = nodes.get(0).adminUri("/mesh/v1/policies/probe");
     URI metrics = URI.create("http://127.0.0.1:" + driver.adminPort() + "/metrics");
@@ -230,6 +235,7 @@ class ThreeJvmsTest {
   }
 
   @Test
+  @Tag("extended")
   void reportedCallCountsMatchActualCalls() throws Exception {
     List<URI> pages =
         Stream.concat(

@@ -10,6 +10,7 @@ import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import io.actormesh.throttle.adaptive.SwitchableLimitRule;
 import io.actormesh.throttle.simulation.Simulation.Result;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the default limit algorithm on a server whose requests queue downstream, where the server
  * cannot measure the queue delay.
  */
+@Tag("extended")
 class DownstreamQueueSimulationTest {
 
   /**

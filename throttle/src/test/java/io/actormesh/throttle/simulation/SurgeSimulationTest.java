@@ -11,12 +11,14 @@ import io.actormesh.throttle.simulation.Simulation.Result;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how an instance's queue and default limit tell a surge from harmless changes. */
+@Tag("extended")
 class SurgeSimulationTest {
 
   private static final int SEEDS = 5;

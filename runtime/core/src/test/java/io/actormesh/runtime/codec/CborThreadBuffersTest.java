@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,7 @@ class CborThreadBuffersTest {
    * reused parser has accumulated many names.
    */
   @Test
+  @Tag("extended")
   void readsUnboundedNumberOfDistinctMapKeys() throws Exception {
     long number = 0;
     for (int message = 0; message < 1_000; message++) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -60,6 +61,7 @@ class NettyLinkStreamTest {
   }
 
   @Test
+  @Tag("extended")
   void idleStreamSurvivesSilenceTimeout() {
     Link link = client.transport().to(server.peer());
     TestReader reader = TestReader.manual().subscribeTo(openReplyStream(link, TestProducer.of(2)));

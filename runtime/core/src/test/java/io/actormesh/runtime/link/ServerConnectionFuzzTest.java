@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a server whose callers send malformed frames after a valid handshake. */
@@ -39,6 +40,7 @@ class ServerConnectionFuzzTest {
   }
 
   @Test
+  @Tag("extended")
   void malformedStreamFramesTerminateEachStreamOnce() throws IOException {
     List<TestReader> readers = new CopyOnWriteArrayList<>();
     List<TestProducer> producers = new CopyOnWriteArrayList<>();

@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the codec against protobuf's {@link DynamicMessage}, with seeded random input. */
+@Tag("extended")
 class RandomMessagesTest {
   private final SchemaClient<AllTypes> client = SchemaClient.of("all", AllTypes.class);
   private final MethodSchema<AllTypes> echo = client.method("Echo");

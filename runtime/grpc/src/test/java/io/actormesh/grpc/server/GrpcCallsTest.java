@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -320,6 +321,7 @@ class GrpcCallsTest {
   }
 
   @Test
+  @Tag("extended")
   void deadlineCoversAQuietStreamThatAnswersPings() throws Exception {
     // Unlike grpc-timeout, this header is enforced only by the server.
     Call call = client.call("Count", "to: 1 end: 'wait'", "mesh-deadline", "4s");
@@ -329,6 +331,7 @@ class GrpcCallsTest {
   }
 
   @Test
+  @Tag("extended")
   void clientThatDoesNotReadStopsTheProducerAndIsReset() throws Exception {
     Call call = client.start("Count", DEFAULT).send("to: 1000000 padding: 10000").halfClose();
     await().atMost(Duration.ofSeconds(30)).until(() -> LAB.events.contains("count ended"));
@@ -338,6 +341,7 @@ class GrpcCallsTest {
   }
 
   @Test
+  @Tag("extended")
   void thousandsOfExpiredCallsDoNotCountAsAFlood() throws Exception {
     for (int round = 0; round < 8; round++) {
       List<Call> calls = new ArrayList<>();

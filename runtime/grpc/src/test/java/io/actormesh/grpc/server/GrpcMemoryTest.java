@@ -23,9 +23,11 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests gRPC calls that exhaust the memory budgets, whose sizes depend on the heap. */
+@Tag("extended")
 class GrpcMemoryTest {
 
   private static final Lab LAB = new Lab();

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the timeouts, the concurrency limit and the drain of the application's Pekko HTTP routes.
  */
+@Tag("extended")
 class ApplicationRouteLimitsTest {
 
   @TempDir static Path files;

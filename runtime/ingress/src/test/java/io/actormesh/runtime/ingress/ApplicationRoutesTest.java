@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +229,7 @@ class ApplicationRoutesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("extended")
   void streamsLargeUploadWithBackpressure(Version version) throws Exception {
     connect(version);
     routes.gate = new CompletableFuture<>();
@@ -256,6 +258,7 @@ class ApplicationRoutesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("extended")
   void streamsLargeDownloadWithBackpressure(Version version) throws Exception {
     connect(version);
     routes.downloaded.set(0);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests how the ingress handles malformed and ambiguous HTTP/1.1 requests, such as those used for
  * request smuggling.
  */
+@Tag("extended")
 class HostileRequestsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that the ingress closes abusive HTTP/2 connections while it continues to serve well-behaved
  * clients.
  */
+@Tag("extended")
 class Http2FloodsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +96,7 @@ class IngressBodiesTest {
   }
 
   @Test
+  @Tag("extended")
   void rejectsContentLengthOverLimitBeforeBodyIsSent() throws Exception {
     try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
       String response =
@@ -131,6 +133,7 @@ class IngressBodiesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 400, 1001})
+  @Tag("extended")
   void rejectsChunkedBodyAsSoonAsItExceedsLimit(int chunk) throws Exception {
     try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
       connection.send(
@@ -266,6 +269,7 @@ class IngressBodiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Content-Length: 1000", "Transfer-Encoding: chunked"})
+  @Tag("extended")
   void timesOutBodyThatArrivesByteByByte(String length) throws Exception {
     byte[] next =
         (length.endsWith("chunked") ? "1\r\n \r\n" : " ").getBytes(StandardCharsets.US_ASCII);

@@ -18,8 +18,10 @@ import java.util.concurrent.ExecutionException;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class IngressDrainTest {
 
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n\r\n";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the ingress disconnects slow or idle clients while it continues to serve other
  * clients.
  */
+@Tag("extended")
 public class SlowClientsTest {
 
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n\r\n";

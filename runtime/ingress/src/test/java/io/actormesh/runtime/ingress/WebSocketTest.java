@@ -23,6 +23,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WebSocketTest {
@@ -316,6 +317,7 @@ class WebSocketTest {
   }
 
   @Test
+  @Tag("extended")
   void pausedReaderBackpressuresProducerWithoutLosingElements() throws Exception {
     AtomicLong produced = new AtomicLong();
     int count = 300_000;

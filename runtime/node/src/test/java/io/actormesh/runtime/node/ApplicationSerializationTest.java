@@ -25,10 +25,12 @@ import org.apache.pekko.serialization.SerializationSetup;
 import org.apache.pekko.serialization.SerializerDetails;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperFactory;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProviderSetup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("extended")
 class ApplicationSerializationTest {
 
   private static final String SETTINGS =

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests cluster formation through service discovery. Nodes contact each other on the admin port, or
  * on a separate contact port if the admin port uses HTTPS.
  */
+@Tag("extended")
 class DiscoveredMeshTest {
 
   private final List<MeshNode> nodes = new ArrayList<>();

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes whose class path excludes the ingress, the admin module and all HTTP libraries. */
+@Tag("extended")
 class ExcludedModulesTest {
 
   private static final Pattern EXCLUDED =

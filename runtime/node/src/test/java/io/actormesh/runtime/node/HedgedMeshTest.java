@@ -34,11 +34,13 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests hedging over real links, from a node that only calls the services of two other nodes. */
+@Tag("extended")
 class HedgedMeshTest {
 
   private static final ServiceContract<Lookup.Command> LOOKUP = Lookup.contract("lookup");

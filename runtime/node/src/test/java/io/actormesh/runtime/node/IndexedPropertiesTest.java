@@ -7,10 +7,12 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.UnusedPorts;
 import java.util.Map;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated
+@Tag("extended")
 class IndexedPropertiesTest {
 
   @Test

@@ -24,11 +24,13 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests certificate-based node authorization while the certificates are being replaced. */
+@Tag("extended")
 class NodeIdentityTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -43,6 +43,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the access log entries and spans of streams that pass through an ingress to a service on
  * another node.
  */
+@Tag("extended")
 class ObservedStreamsTest {
 
   private static final RecordedSpans SPANS = new RecordedSpans();

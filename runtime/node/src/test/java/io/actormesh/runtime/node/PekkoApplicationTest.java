@@ -27,6 +27,7 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * and Distributed Data next to a keyed and a singleton service.
  */
 @Timeout(180)
+@Tag("extended")
 class PekkoApplicationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that runtime policies survive a full restart of the mesh. */
+@Tag("extended")
 class PersistedPoliciesTest {
 
   private static final String FILE = "greeter.policy.json";

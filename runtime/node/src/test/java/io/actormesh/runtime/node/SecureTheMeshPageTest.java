@@ -24,10 +24,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and settings of {@code docs/how-to/secure-the-mesh.md} verbatim. */
+@Tag("extended")
 class SecureTheMeshPageTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

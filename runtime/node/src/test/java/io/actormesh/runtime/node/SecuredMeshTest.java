@@ -36,10 +36,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes that authenticate each other with mutual TLS. */
+@Tag("extended")
 class SecuredMeshTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -36,12 +36,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests tracing with an application-provided OpenTelemetry, across an ingress node and two service
  * nodes.
  */
+@Tag("extended")
 class TracingTest {
 
   private static final RecordedSpans SPANS = new RecordedSpans();

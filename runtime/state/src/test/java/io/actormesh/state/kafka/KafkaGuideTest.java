@@ -31,10 +31,12 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the code of {@code docs/how-to/forward-events-to-kafka.md} with Kafka's mock clients. */
 @MeshTest(nodes = 2, config = "actormesh.services.accounts.deadline = 30 s")
+@Tag("extended")
 class KafkaGuideTest {
 
   private static final TopicPartition FIRST = new TopicPartition("payments", 0);

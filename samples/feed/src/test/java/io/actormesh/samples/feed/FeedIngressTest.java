@@ -29,12 +29,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests reading the feed as server-sent events through the ingress of a node that does not host the
  * feed.
  */
+@Tag("extended")
 class FeedIngressTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

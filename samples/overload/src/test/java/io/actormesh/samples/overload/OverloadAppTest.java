@@ -3,14 +3,25 @@ package io.actormesh.samples.overload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OverloadAppTest {
 
   @Test
+  void configurationLimitsConcurrentPayments() {
+    var policies = ConfiguredPolicies.load(ConfigFactory.load());
+    var policy = policies.of(OverloadApp.BOX_OFFICE.name()).current();
+    assertThat(policy.throttle().instanceInFlight()).isEqualTo(4);
+  }
+
+  @Test
+  @Tag("extended")
   void servesCallsAtAnyLoadAndPrefersHighPriority() {
     List<String> lines = run();
 

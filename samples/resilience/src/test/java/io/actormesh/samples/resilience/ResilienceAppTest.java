@@ -3,14 +3,26 @@ package io.actormesh.samples.resilience;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResilienceAppTest {
 
   @Test
+  void configurationAllowsRetriesOfFailedCalls() {
+    var policies = ConfiguredPolicies.load(ConfigFactory.load());
+    var policy = policies.of(ResilienceApp.CONTRACT.name()).current().operation("ask");
+    assertThat(policy.idempotent()).isTrue();
+    assertThat(policy.retry().failures()).isTrue();
+  }
+
+  @Test
+  @Tag("extended")
   void callsSucceedUntilNoInstanceRemains() {
     List<String> lines = run();
 

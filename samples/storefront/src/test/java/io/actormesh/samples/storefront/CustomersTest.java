@@ -28,9 +28,11 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the view of each customer's orders and the loyalty points, through the HTTP routes. */
+@Tag("extended")
 class CustomersTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

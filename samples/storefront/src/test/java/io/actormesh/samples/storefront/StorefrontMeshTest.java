@@ -21,12 +21,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the shop on two nodes. One node hosts only the pricing and orders services, and a {@link
  * WireTap} records the calls that other nodes send to it.
  */
+@Tag("extended")
 class StorefrontMeshTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

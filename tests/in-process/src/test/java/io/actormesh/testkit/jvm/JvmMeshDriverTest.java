@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @JvmMeshTest(value = EchoMain.class, seeds = 1)
+@Tag("extended")
 class JvmMeshDriverTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -8,6 +8,7 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.SimulatedNode.Outcome;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the scheduler in virtual time. {@link SimulatedNode} checks the invariants. */
@@ -88,6 +89,7 @@ class DeliverySchedulerTest {
   }
 
   @Test
+  @Tag("extended")
   void backlogOfManyKeysTakesLinearWork() {
     SimulatedNode node = node(SETTINGS);
     IntStream.range(0, 100_000).forEach(i -> node.commit("k" + i, 1, false));
@@ -111,6 +113,7 @@ class DeliverySchedulerTest {
   }
 
   @Test
+  @Tag("extended")
   void manyParkedKeysNeitherDelayOthersNorSlowTheRecovery() {
     SimulatedNode node = node(SETTINGS);
     int parked = 30_000;

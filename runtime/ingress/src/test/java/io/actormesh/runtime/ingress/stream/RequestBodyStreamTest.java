@@ -24,6 +24,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests request streams that clients send as NDJSON bodies. */
@@ -120,6 +121,7 @@ class RequestBodyStreamTest {
   }
 
   @Test
+  @Tag("extended")
   void slowServiceBackpressuresClient() throws Exception {
     CompletableFuture<Object> gate = new CompletableFuture<>();
     AtomicLong read = new AtomicLong();
@@ -269,6 +271,7 @@ class RequestBodyStreamTest {
   }
 
   @Test
+  @Tag("extended")
   void drainingNodeFailsOpenUploadsWithDrainingError() throws Exception {
     ingress.gateway.respondWith(message -> new CompletableFuture<>());
     try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
