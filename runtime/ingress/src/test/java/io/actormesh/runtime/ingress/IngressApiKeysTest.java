@@ -3,10 +3,12 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -70,21 +72,30 @@ class IngressApiKeysTest {
             IngressFixture.withConfig(
                 "auth.api-keys { file = \"" + file + "\", reload = 100 ms }"))) {
       assertThat(greet(ingress, "X-API-Key", "k1").statusCode()).isEqualTo(401);
-      Files.writeString(file, "ci " + hash("k1") + "\n\nops " + hash("k2") + " admin,reports\n");
+      replace(file, "ci " + hash("k1") + "\n\nops " + hash("k2") + " admin,reports\n");
       await()
           .atMost(Duration.ofSeconds(20))
           .until(() -> greet(ingress, "X-API-Key", "k1").statusCode() == 200);
       assertThat(greet(ingress, "X-API-Key", "k2").statusCode()).isEqualTo(200);
       // An invalid file leaves the previous keys in effect.
-      Files.writeString(file, "nonsense\n");
+      replace(file, "nonsense\n");
       await().atMost(Duration.ofSeconds(20)).until(() -> !ingress.ingress.warnings().isEmpty());
       assertThat(greet(ingress, "X-API-Key", "k1").statusCode()).isEqualTo(200);
-      Files.writeString(file, "ops " + hash("k2") + "\n");
+      replace(file, "ops " + hash("k2") + "\n");
       await()
           .atMost(Duration.ofSeconds(20))
           .until(() -> greet(ingress, "X-API-Key", "k1").statusCode() == 401);
       assertThat(greet(ingress, "X-API-Key", "k2").statusCode()).isEqualTo(200);
     }
+  }
+
+  /**
+   * Replaces the file atomically, because a write can outlast the short reload interval of the
+   * test.
+   */
+  private static void replace(Path file, String text) throws IOException {
+    Files.move(
+        Files.writeString(file.resolveSibling("next"), text), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Test

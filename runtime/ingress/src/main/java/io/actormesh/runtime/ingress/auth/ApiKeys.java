@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.auth.ApiKeyTable.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ final class ApiKeys {
   private final @Nullable Path file;
   private volatile ApiKeyTable table;
   private @Nullable Stamp loadedStamp;
+  private @Nullable Stamp polledStamp;
 
   /** The error from the last reload of the key file, or null if that reload succeeded. */
   private volatile @Nullable String reloadError;
@@ -30,7 +32,12 @@ final class ApiKeys {
    * The attributes used to detect a change to the key file. {@code key} is the file system's
    * identifier of the file, such as its inode, which changes when an editor replaces the file.
    */
-  private record Stamp(FileTime changed, long bytes, @Nullable Object key) {}
+  private record Stamp(FileTime changed, long bytes, @Nullable Object key) {
+    static Stamp of(Path file) throws IOException {
+      var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      return new Stamp(attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
+    }
+  }
 
   private ApiKeys(List<Entry> configured, @Nullable Path file) {
     this.configured = configured;
@@ -49,7 +56,9 @@ final class ApiKeys {
         .keys()
         .forEach((identity, key) -> configured.add(new Entry(identity, key.sha256(), key.roles())));
     ApiKeys keys = new ApiKeys(List.copyOf(configured), settings.file().orElse(null));
-    keys.load();
+    if (keys.file != null) {
+      keys.use(Stamp.of(keys.file), ApiKeyFile.read(keys.file));
+    }
     return keys;
   }
 
@@ -58,13 +67,16 @@ final class ApiKeys {
   }
 
   /**
-   * Reloads the key file if it has changed. If the file cannot be read, the previous keys remain in
-   * use.
+   * Reloads a changed key file after two successive calls have found it in the same state. A file
+   * that is being rewritten is briefly empty or incomplete, which would revoke valid keys. If the
+   * file cannot be read, the previous keys remain in use.
    */
   synchronized void refresh() {
+    if (file == null) {
+      return;
+    }
     try {
-      load();
-      reloadError = null;
+      poll(file);
     } catch (IOException | RuntimeException e) {
       reloadError = e.toString();
       LOG.warn("Failed to reload the API keys; keeping the previous keys: {}", e.toString());
@@ -77,20 +89,26 @@ final class ApiKeys {
         .map(reason -> "Failed to reload the API keys; keeping the previous keys: " + reason);
   }
 
-  private synchronized void load() throws IOException {
-    if (file == null) {
-      return;
-    }
-    var attributes = Files.readAttributes(file, java.nio.file.attribute.BasicFileAttributes.class);
-    Stamp stamp = new Stamp(attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
+  private void poll(Path path) throws IOException {
+    Stamp stamp = Stamp.of(path);
+    boolean stable = stamp.equals(polledStamp);
+    polledStamp = stamp;
     if (stamp.equals(loadedStamp)) {
-      return;
+      reloadError = null;
+    } else if (stable) {
+      List<Entry> entries = ApiKeyFile.read(path);
+      if (stamp.equals(Stamp.of(path))) {
+        use(stamp, entries);
+      }
     }
+  }
+
+  private synchronized void use(Stamp stamp, List<Entry> entries) {
     List<Entry> all = new ArrayList<>(configured);
-    all.addAll(ApiKeyFile.read(file));
+    all.addAll(entries);
     table = new ApiKeyTable(all);
     loadedStamp = stamp;
-    LOG.info(
-        "Loaded {} API keys, {} of them from {}", all.size(), all.size() - configured.size(), file);
+    reloadError = null;
+    LOG.info("Loaded {} API keys, {} of them from {}", all.size(), entries.size(), file);
   }
 }

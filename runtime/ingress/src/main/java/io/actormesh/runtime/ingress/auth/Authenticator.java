@@ -118,7 +118,8 @@ public final class Authenticator {
   }
 
   private static Duration refreshInterval(IngressSecurity.Auth settings) {
-    Duration keys = settings.apiKeys().reload();
+    // A change takes effect at the second poll, which must still be within the configured interval.
+    Duration keys = settings.apiKeys().reload().dividedBy(2);
     Duration tokens =
         settings
             .jwt()
