@@ -9,7 +9,9 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.state.TopicMesh.Note;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,17 @@ class EmbeddedTopicTest {
                 "MESH_ADMIN_PORT", "0",
                 "MESH_SERVICES", services))
         .start();
+  }
+
+  @Test
+  void closedNodeHasReleasedItsDatabaseFile() throws Exception {
+    start("news").close();
+
+    try (FileChannel file =
+        FileChannel.open(
+            folder.resolve("actormesh/127.0.0.1-0/state.mv.db"), StandardOpenOption.WRITE)) {
+      assertThat(file.tryLock()).isNotNull();
+    }
   }
 
   @Test

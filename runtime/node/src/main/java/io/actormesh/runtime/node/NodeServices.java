@@ -79,7 +79,12 @@ final class NodeServices {
     this.externals =
         started.add("external services", externals(plan, node, network, clients), Externals::close);
     externals.start();
-    NodeReminders reminders = new NodeReminders(node.actors(), plan, NodeSystem.clock());
+    NodeReminders reminders =
+        started.add(
+            "reminder store",
+            StopPhase.DEFAULT,
+            new NodeReminders(node.actors(), plan, NodeSystem.clock()),
+            NodeReminders::whenClosed);
     this.entities =
         service ->
             new RoutedEntities(node.actors(), network.membership().registry()::snapshot, service);

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -32,6 +34,7 @@ public final class NodeReminders {
   private final Executor blocking;
   private final Optional<ReminderStore> store;
   private final OrderedWrites writes;
+  private final CompletionStage<Void> closed;
   private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
 
   public NodeReminders(ActorSystem<?> system, NodePlan plan, InstantSource clock) {
@@ -41,7 +44,19 @@ public final class NodeReminders {
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.writes = new OrderedWrites(blocking);
     this.store = plan.state().store().map(backend -> backend.reminders(plan.settings().state()));
-    store.ifPresent(backend -> system.getWhenTerminated().thenRun(backend::close));
+    this.closed =
+        store
+            .map(backend -> system.getWhenTerminated().thenRun(backend::close))
+            .orElseGet(CompletableFuture::allOf);
+  }
+
+  /**
+   * Returns a stage that completes when the store's connections have closed, which follows the
+   * termination of the actor system. The embedded database writes to its file until its last
+   * connection has closed.
+   */
+  public CompletionStage<Void> whenClosed() {
+    return closed;
   }
 
   /**
