@@ -12,6 +12,13 @@ import java.sql.Statement;
 final class Journal {
 
   /**
+   * A timeout for tag queries. Pekko's default of 1 s expires while a busy JVM loads Slick's query
+   * compiler.
+   */
+  static final String QUERY_SETTINGS =
+      "jdbc-read-journal.journal-sequence-retrieval.ask-timeout = 30 s\n";
+
+  /**
    * The query for the range of events per cart and writer. Each actor incarnation has a unique
    * writer ID.
    */

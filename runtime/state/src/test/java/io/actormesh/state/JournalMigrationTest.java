@@ -265,7 +265,11 @@ class JournalMigrationTest {
     KeyedPlacement counters = Placement.keyed("name");
     return MeshCluster.builder()
         .nodes(1)
-        .config(MIGRATIONS + "actormesh.services.default.deadline = 30 s\n" + settings)
+        .config(
+            MIGRATIONS
+                + Journal.QUERY_SETTINGS
+                + "actormesh.services.default.deadline = 30 s\n"
+                + settings)
         .each(
             (node, index) ->
                 node.host(

@@ -11,6 +11,7 @@ import io.actormesh.testkit.MeshCluster;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,18 @@ class ManyWritersTest {
    */
   @Test
   void oneWayMessagesToThousandsOfKeysAreAllStoredWhenTheDatabaseIsSlow() throws Exception {
+    // A statement that waits for 5 s counts as an outage, so the lock must not wait for a slow
+    // sender.
+    sendWhileJournalIsLocked(Duration.ofSeconds(1));
+  }
+
+  @Test
+  @Tag("soak") // Only an idle machine sends all messages before the first statement times out.
+  void allWritesCanWaitForTheDatabaseAtOnce() throws Exception {
+    sendWhileJournalIsLocked(Duration.ofMinutes(1));
+  }
+
+  private static void sendWhileJournalIsLocked(Duration maxLockTime) throws Exception {
     try (PostgresServer database = PostgresServer.start();
         MeshCluster mesh = CartMesh.start(1, database.settings())) {
       ServiceClient<Cart.Command> carts = mesh.node(0).client(Cart.CONTRACT);
@@ -43,12 +56,15 @@ class ManyWritersTest {
       try (Connection other = DriverManager.getConnection(database.url(), "shop", "");
           Statement lock = other.createStatement()) {
         other.setAutoCommit(false);
-        lock.execute("lock table event_journal in exclusive mode");
+        lock.execute(
+            "lock table event_journal in exclusive mode; set idle_in_transaction_session_timeout = "
+                + maxLockTime.toMillis());
         callAllCarts(id -> carts.tell(new Drop(id, "tea")));
       }
 
       callAllCarts(id -> carts.<Contents>ask(replyTo -> new Show(id, replyTo)));
-      assertThat(database.count("event_journal")).isEqualTo(CARTS);
+      assertThat(database.count("event_journal where persistence_id like 'cart|%'"))
+          .isEqualTo(CARTS);
     }
   }
 

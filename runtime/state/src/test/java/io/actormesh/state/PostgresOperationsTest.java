@@ -229,7 +229,7 @@ class PostgresOperationsTest {
         MeshCluster reader =
             MeshCluster.builder()
                 .nodes(1)
-                .config(settings)
+                .config(settings + "\n" + Journal.QUERY_SETTINGS)
                 .each((node, index) -> node.reading("diary", Diary.Entry.class))
                 .start()) {
       get(diaries.append("a", "#news"));

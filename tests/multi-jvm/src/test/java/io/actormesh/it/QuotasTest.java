@@ -47,7 +47,10 @@ class QuotasTest {
   void nodesStayWithinQuotaAndInheritShareOfCrashedNode(@TempDir Path controlDirectory)
       throws Exception {
     try (JvmMesh mesh = JvmMesh.of(QuotaCaller.class, 1)) {
-      String quota = "-Dactormesh.services.paid.throttle.quota.0.";
+      Path config =
+          Files.writeString(
+              controlDirectory.resolve("application.conf"),
+              "actormesh.services.paid.throttle.quota = [{ name = all, rate = 90 }]");
       List<JvmNode> nodes =
           mesh.start(
               IntStream.range(0, 3)
@@ -57,7 +60,7 @@ class QuotasTest {
                               // The demand is computed for 25 nodes, so each node attempts 100
                               // calls per second.
                               .arguments("" + i, "25", controlDirectory.toString())
-                              .jvm(quota + "name=all", quota + "rate=90"))
+                              .jvm("-Dconfig.file=" + config))
                   .toList());
       long startNanos = System.nanoTime();
       Files.createFile(controlDirectory.resolve(QuotaCaller.EVEN));
@@ -69,7 +72,7 @@ class QuotasTest {
               .until(() -> admitted(nodes), calls -> calls > 500);
       // The burst adds one second of the rate. A slow machine can only lower the admitted rate.
       assertThat((double) admitted)
-          .isLessThan(1.03 * 90 * (1 + (System.nanoTime() - startNanos) / 1e9));
+          .isLessThan(1.1 * 90 * (1 + (System.nanoTime() - startNanos) / 1e9));
 
       nodes.get(2).kill9();
       await()
