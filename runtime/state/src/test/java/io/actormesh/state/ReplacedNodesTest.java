@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(CartNode.class)
 @Tag("extended")
+@StartsJvms
 class ReplacedNodesTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @JvmMeshTest(CartNode.class)
 @Tag("extended")
+@StartsJvms
 class SingleWriterTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

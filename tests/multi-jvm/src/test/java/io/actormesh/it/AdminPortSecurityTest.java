@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class AdminPortSecurityTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

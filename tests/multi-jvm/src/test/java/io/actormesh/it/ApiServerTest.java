@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(ProbeNode.class)
 @Tag("extended")
+@StartsJvms
 class ApiServerTest {
 
   private static final String SHOP = "shop";

@@ -12,6 +12,7 @@ import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each of which is a single-node cluster, so that one survives whatever happens to the other.
  */
 @Tag("extended")
+@StartsJvms
 class ClusterFailoverTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("extended")
 @JvmMeshTest(WarmingUpService.class)
+@StartsJvms
 class ColdNodeTest {
 
   /**

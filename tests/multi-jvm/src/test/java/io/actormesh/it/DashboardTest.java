@@ -11,6 +11,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.net.http.HttpClient;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard of a real mesh in a real browser. */
 @Tag("extended")
+@StartsJvms
 class DashboardTest {
 
   private static final String TOKEN = "a-token-for-the-test";

@@ -2,6 +2,7 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the exit codes that a process supervisor sees when a node terminates. */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class ExitCodeTest {
 
   private static final int START_FAILED = 1;

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a policy that enables hedging, while one node runs the first release. */
 @Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 2)
+@StartsJvms
 class HedgingPolicyReleaseTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

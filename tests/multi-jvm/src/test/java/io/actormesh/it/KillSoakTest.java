@@ -8,6 +8,7 @@ import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceEndpoint;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("extended")
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
+@StartsJvms
 class KillSoakTest {
 
   private static final int KILLS = Integer.getInteger("kills", 20);

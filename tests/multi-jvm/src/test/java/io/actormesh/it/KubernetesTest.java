@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests nodes in separate JVMs that discover each other as pods of the recommended Deployment. */
 @JvmMeshTest(ProbeNode.class)
 @Tag("extended")
+@StartsJvms
 class KubernetesTest {
 
   private static final int NODES = 5;

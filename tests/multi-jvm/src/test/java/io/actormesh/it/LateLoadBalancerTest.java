@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 3)
 @Tag("extended")
+@StartsJvms
 class LateLoadBalancerTest {
 
   private static final Duration BALANCER_DELAY = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("extended")
 @Timeout(180)
+@StartsJvms
 class MemoryBudgetTest {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemoryBudgetTest.class);

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.Versions.Asker;
 import io.actormesh.it.Versions.New;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @JvmMeshTest(value = OldVersionNode.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class MixedVersionsTest {
 
   private static MeshNode upgraded;

@@ -11,6 +11,7 @@ import io.actormesh.it.Counter.Served;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.Test;
  */
 @JvmMeshTest(value = Counter.Node.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class OverloadedMeshTest {
 
   private static final long LATENCY_TARGET_NANOS = SECONDS.toNanos(1);

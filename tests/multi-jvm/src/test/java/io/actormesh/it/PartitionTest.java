@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Partitions a mesh of three JVMs so that the first seed node is on the minority side. */
 @JvmMeshTest(value = LedgerNode.class, seeds = 3)
 @Tag("extended")
+@StartsJvms
 class PartitionTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

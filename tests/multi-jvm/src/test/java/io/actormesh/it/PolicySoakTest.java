@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.Probe.Echoed;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("extended")
 @JvmMeshTest(ProbeNode.class)
+@StartsJvms
 class PolicySoakTest {
 
   private static final int CHANGES = Integer.getInteger("changes", 100);

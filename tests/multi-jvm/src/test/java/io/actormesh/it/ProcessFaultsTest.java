@@ -12,6 +12,7 @@ import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceEndpoint;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @JvmMeshTest(ProbeNode.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
+@StartsJvms
 class ProcessFaultsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a cluster-wide quota across several JVMs whose total demand is 2.5 times the quota. */
 @Tag("extended")
+@StartsJvms
 class QuotasTest {
 
   /** The number of JVMs to start concurrently. More would compete for the CPU. */

@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import io.actormesh.it.Fault.Kind;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 @JvmMeshTest(value = LedgerNode.class, seeds = 5)
+@StartsJvms
 class RandomFaultsTest {
 
   private static final int FAULTS = Integer.getInteger("faults", 8);

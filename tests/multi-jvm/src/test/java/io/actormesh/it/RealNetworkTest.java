@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.it.Fault.Kind;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.StartsJvms;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * similar coverage.
  */
 @Tag("extended")
+@StartsJvms
 class RealNetworkTest {
 
   private static final int FAULTS = Integer.getInteger("faults", 8);
@@ -83,9 +86,18 @@ class RealNetworkTest {
             .start();
     try {
       int exitCode = run.waitFor();
+      printNodeLogs();
       assertThat(exitCode).as("seed %s %s\n%s", SEED, faults, Files.readString(output)).isZero();
     } finally {
       run.destroyForcibly();
+    }
+  }
+
+  private void printNodeLogs() throws IOException {
+    try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "node-*.log")) {
+      for (Path log : logs) {
+        System.out.println("----- " + log.getFileName() + "\n" + Files.readString(log));
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import io.actormesh.it.KeepAliveLoad.Protocol;
 import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Ledger.Entry;
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
+@StartsJvms
 class ReleaseUpdateTest {
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.OpenSsl;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a policy that names a remote cluster, while one node runs the first release. */
 @Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 2)
+@StartsJvms
 class RemoteClusterPolicyReleaseTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

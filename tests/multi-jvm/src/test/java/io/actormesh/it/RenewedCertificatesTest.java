@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class RenewedCertificatesTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -7,6 +7,7 @@ import io.actormesh.it.KeepAliveLoad.Client;
 import io.actormesh.it.KeepAliveLoad.Protocol;
 import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Ledger.Entry;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
 @Tag("extended")
+@StartsJvms
 class RollingRestartTest {
 
   private static final int NODES = 4;

@@ -9,6 +9,7 @@ import io.actormesh.it.ThreadBlockingService.Occupy;
 import io.actormesh.it.ThreadBlockingService.Seen;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests a node on which application code blocks every thread that is available to it. */
 @JvmMeshTest(ThreadBlockingService.class)
 @Tag("extended")
+@StartsJvms
 class StarvedNodeTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

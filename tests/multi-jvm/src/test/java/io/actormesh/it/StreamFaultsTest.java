@@ -13,6 +13,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @JvmMeshTest(ProbeNode.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
+@StartsJvms
 class StreamFaultsTest {
 
   private static final long LAST = 100_000;

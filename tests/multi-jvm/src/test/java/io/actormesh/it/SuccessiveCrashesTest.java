@@ -9,6 +9,7 @@ import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.Ledger.Entered;
 import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @JvmMeshTest(LedgerNode.class)
 @Tag("extended")
+@StartsJvms
 class SuccessiveCrashesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

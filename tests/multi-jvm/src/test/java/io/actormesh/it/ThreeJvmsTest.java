@@ -10,6 +10,7 @@ import io.actormesh.it.Probe.Echoed;
 import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
  * joins as a caller.
  */
 @JvmMeshTest(ProbeNode.class)
+@StartsJvms
 class ThreeJvmsTest {
 
   private static final long MIB = 1024 * 1024;

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @JvmMeshTest(ProbeNode.class)
 @Tag("extended")
+@StartsJvms
 class TracedMeshTest {
 
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests load balancing across JVMs with different latencies and failure rates. */
 @JvmMeshTest(Backend.class)
 @Tag("extended")
+@StartsJvms
 class UnevenBackendsTest {
 
   private static final int CALLERS = 12;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Write;
+import io.actormesh.test.StartsJvms;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code KILL,DATABASE_RESTART}.
  */
 @Tag("extended")
+@StartsJvms
 class EventFaultsTest {
 
   private static final long SEED = Long.getLong("checker.seed", 0);

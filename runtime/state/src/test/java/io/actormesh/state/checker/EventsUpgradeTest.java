@@ -7,6 +7,7 @@ import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Destination;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * update, rolls back, and updates again, while a client writes.
  */
 @Tag("extended")
+@StartsJvms
 class EventsUpgradeTest {
 
   private static final int ACCOUNTS = 24;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and topic that the other has stored.
  */
 @Tag("extended")
+@StartsJvms
 class PreviousReleaseTest {
 
   private static final String COMMIT = "ad6db57e";
