@@ -20,6 +20,8 @@ final class Application implements AutoCloseable {
   /** A generous timeout for busy machines. It does not slow down passing tests. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+  static final List<String> ALL_PORTS = List.of("MESH_PORT", "MESH_HTTP_PORT", "MESH_ADMIN_PORT");
+
   private final Process process;
   private final Path output;
 
@@ -30,6 +32,11 @@ final class Application implements AutoCloseable {
 
   /** Runs {@code java} with the given arguments in the project directory. */
   static Application java(MavenProject project, String... arguments) {
+    return java(project, ALL_PORTS, arguments);
+  }
+
+  /** Runs {@code java} with only the given port variables, each of which is set to 0. */
+  static Application java(MavenProject project, List<String> ports, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
@@ -41,7 +48,7 @@ final class Application implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(Redirect.to(output.toFile()));
     builder.environment().keySet().removeIf(name -> name.startsWith("MESH_"));
-    for (String port : List.of("MESH_PORT", "MESH_HTTP_PORT", "MESH_ADMIN_PORT")) {
+    for (String port : ports) {
       builder.environment().put(port, "0");
     }
     try {

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ class PlainMavenTest {
 
   @Test
   void nodeStartsWithOnlyRuntimeDependency(@TempDir Path directory) throws IOException {
-    assertStarts(MavenProject.copy("plain", directory));
+    assertStarts(MavenProject.copy("plain", directory), Application.ALL_PORTS);
   }
 
   @Test
@@ -26,7 +27,8 @@ class PlainMavenTest {
     MavenProject project =
         MavenProject.copy("plain", directory)
             .replace("pom.xml", "    </dependency>\n", exclusions + "    </dependency>\n");
-    assertThat(assertStarts(project)).doesNotContain("dashboard", "kubernetes", "otlp", "lmdb");
+    assertThat(assertStarts(project, Application.ALL_PORTS))
+        .doesNotContain("dashboard", "kubernetes", "otlp", "lmdb");
   }
 
   @Test
@@ -38,11 +40,13 @@ class PlainMavenTest {
     MavenProject project =
         MavenProject.copy("plain", directory)
             .replace("pom.xml", "    </dependency>\n", exclusions + "    </dependency>\n");
-    assertThat(assertStarts(project)).doesNotContain("ingress", "admin", "http");
+    project.replace("src/main/java/com/example/shop/Shop.java", ".expose(Greeter.CONTRACT)", "");
+    assertThat(assertStarts(project, List.of("MESH_PORT")))
+        .doesNotContain("ingress", "admin", "http");
   }
 
   /** Builds and runs the project, and returns the class path of its dependencies. */
-  private static String assertStarts(MavenProject project) throws IOException {
+  private static String assertStarts(MavenProject project, List<String> ports) throws IOException {
     project.build(
         "compile",
         // The enforcer verifies that no dependency is older than a version that another dependency
@@ -54,7 +58,8 @@ class PlainMavenTest {
 
     String libraries = Files.readString(project.file("libraries.txt"));
     String classPath = "target/classes" + File.pathSeparator + libraries;
-    try (Application shop = Application.java(project, "-cp", classPath, "com.example.shop.Shop")) {
+    try (Application shop =
+        Application.java(project, ports, "-cp", classPath, "com.example.shop.Shop")) {
       shop.awaitOutput("Hello, Ann!\n(?s:.*)(Closed)");
       assertThat(shop.exitCode()).as(shop::output).isZero();
     }

@@ -48,7 +48,8 @@ class StartAProjectTest {
     try (Terminal terminal = new Terminal(folder)) {
       terminal.run(generateCommand() + "\ncd hello");
       replaceShadePlugin(
-          Page.of("how-to/package.md").block("repackage"), terminal.folder().resolve("pom.xml"));
+          Page.of("how-to/package.md").block("<goal>repackage"),
+          terminal.folder().resolve("pom.xml"));
       terminal.run("mvn -q package -Dmaven.test.skip=true");
       terminal.start("java -jar target/hello-1.0-SNAPSHOT.jar");
       terminal.verifySession("$ curl -s localhost:8080/greet/Cleo\n{\"text\":\"Hello, Cleo!\"}\n");
