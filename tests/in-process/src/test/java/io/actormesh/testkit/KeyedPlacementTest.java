@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.cluster.Explanation;
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
@@ -71,6 +72,20 @@ class KeyedPlacementTest {
   @BeforeEach
   void awaitService(MeshCluster mesh) {
     mesh.awaitVisible("account", 3);
+    // A new node receives its share of the 64 partitions gradually, and each move restarts
+    // entities.
+    await()
+        .atMost(50, SECONDS)
+        .untilAsserted(
+            () ->
+                assertThat(mesh.node(CALLER).services().lookup("account"))
+                    .map(
+                        endpoint ->
+                            HeldPartitions.parse(
+                                    endpoint.labels().getOrDefault(HeldPartitions.LABEL, ""))
+                                .map(partitions -> partitions.held().cardinality())
+                                .orElse(0))
+                    .containsExactlyInAnyOrder(21, 21, 22));
   }
 
   private static ServiceClient<Account.Command> caller(MeshCluster mesh) {
