@@ -46,7 +46,7 @@ print_failures() { # <log>
     { thread = $1; line = $0; sub(/^\[[^]]*\] \[[A-Z]+\] ?/, "", line) }
     /\[ERROR\] (Failures|Errors): *$/ { listing = 1 }
     /\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+$/ { listing = 0 }
-    /\[ERROR\] To see the full stack trace/ { exit }
+    thread == "[main]" && /\[ERROR\] To see the full stack trace/ { exit }
     listing && (thread ~ /^\[mvn-builder/ || line == $0) && line != "" { print line; next }
     /^Crashed tests:/ && (getline) > 0 && !crashed[$0]++ { print "The test JVM crashed in " $0 }
     /\[WARNING\] .*\.java:\[[0-9]+/ || thread == "[main]" && /\[ERROR\] ./ { print line }
