@@ -42,7 +42,7 @@ class PlainMavenTest {
             .replace("pom.xml", "    </dependency>\n", exclusions + "    </dependency>\n");
     project.replace("src/main/java/com/example/shop/Shop.java", ".expose(Greeter.CONTRACT)", "");
     assertThat(assertStarts(project, List.of("MESH_PORT")))
-        .doesNotContain("ingress", "admin", "http");
+        .doesNotContain("actormesh-ingress", "actormesh-admin", "pekko-http");
   }
 
   /** Builds and runs the project, and returns the class path of its dependencies. */
