@@ -125,7 +125,7 @@ class ForwardedReplyTest {
     var call =
         mesh.node(2)
             .client(DESK)
-            .withDeadline(Duration.ofMillis(500))
+            .withDeadline(Duration.ofSeconds(3))
             .<Answer>ask(r -> new Ask("silence", r));
 
     assertThatThrownBy(() -> call.get(10, SECONDS))

@@ -47,6 +47,9 @@ import org.apache.pekko.actor.typed.Behavior;
 /** A host with a dedicated actor system and a policy that the test can change. */
 public final class HostFixture implements AutoCloseable {
 
+  /** The deadline of a call that must start and then expire. It allows for a busy, cold JVM. */
+  public static final Duration SHORT_DEADLINE = Duration.ofSeconds(1);
+
   public static final Config CONFIG =
       ConfigFactory.parseString(
               """

@@ -141,7 +141,7 @@ class HostTest {
   void oneWayCallIsAcceptedWhenQueuedAndRunsLater() {
     mesh.serve(this::echo);
     mesh.call(mesh.say("block"));
-    FakeCall note = mesh.call(mesh.note("later").withTimeout(Duration.ofMillis(30)));
+    FakeCall note = mesh.call(mesh.note("later").withTimeout(HostFixture.SHORT_DEADLINE));
     assertThat(note.await().kind()).isEqualTo("accepted");
     await().until(() -> System.nanoTime() - note.deadlineNanos > 20_000_000);
     gate.countDown();
@@ -172,7 +172,7 @@ class HostTest {
   @Test
   void unansweredCallFreesSlotSoonAfterDeadline() {
     mesh.with(new HostFixture.Policy().inFlight(1)).serve(this::echo);
-    FakeCall stuck = mesh.call(mesh.say("hold").withTimeout(Duration.ofMillis(100)));
+    FakeCall stuck = mesh.call(mesh.say("hold").withTimeout(HostFixture.SHORT_DEADLINE));
     FakeCall next = mesh.call(mesh.say("next"));
     assertThat(stuck.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     assertThat(next.awaitReply()).isEqualTo("next");
@@ -185,7 +185,7 @@ class HostTest {
   @Test
   void overdueCallOccupiesSlotUntilServiceReplies() {
     mesh.with(new HostFixture.Policy().inFlight(1)).serve(this::echo);
-    FakeCall late = mesh.call(mesh.say("hold").withTimeout(Duration.ofMillis(100)));
+    FakeCall late = mesh.call(mesh.say("hold").withTimeout(HostFixture.SHORT_DEADLINE));
     assertThat(late.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     FakeCall next = mesh.call(mesh.say("next").withTimeout(Duration.ofMillis(300)));
     assertThat(next.awaitRefusal()).isEqualTo(RefusalReason.OVERLOADED);
@@ -201,7 +201,7 @@ class HostTest {
   void queuedCallIsRejectedBeforeDeadlineWithoutRunning() {
     mesh.serve(this::echo);
     FakeCall first = mesh.call(mesh.say("block"));
-    FakeCall late = mesh.call(mesh.say("late").withTimeout(Duration.ofMillis(50)));
+    FakeCall late = mesh.call(mesh.say("late").withTimeout(HostFixture.SHORT_DEADLINE));
     // The instance is still blocked, so the rejection must come from the deadline sweep.
     assertThat(late.awaitRefusal()).isEqualTo(RefusalReason.OVERLOADED);
     assertThat(late.await().value().toString())

@@ -255,7 +255,7 @@ abstract class LinkContract {
               call.onRecall(recalled::incrementAndGet);
             });
     warmUp();
-    TestCall call = send(TestCall.echo("x", Duration.ofMillis(100)));
+    TestCall call = send(TestCall.echo("x", Duration.ofSeconds(1)));
     awaitOutcome(call, "DEADLINE may have run");
     assertThat(call.timePastDeadline()).isGreaterThanOrEqualTo(Duration.ZERO);
     await().untilAtomic(recalled, org.hamcrest.Matchers.is(1));

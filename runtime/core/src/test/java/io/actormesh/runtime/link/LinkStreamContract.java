@@ -262,10 +262,14 @@ abstract class LinkStreamContract {
   @Test
   void replyStreamAfterDeadlineIsCanceled() {
     serverHandler().setBehavior(TestInboundHandler::hold);
-    TestCall call = send(TestCall.echo("x", Duration.ofMillis(200)));
+    // Connect first, because the handshake of a cold JVM can outlast the deadline.
+    send(TestCall.echo("connect"));
+    await().until(() -> serverHandler().calls().size() == 1);
+    TestCall call = send(TestCall.echo("x", Duration.ofSeconds(1)));
     awaitOutcome(call, "DEADLINE may have run");
+    await().until(() -> serverHandler().calls().size() == 2);
     TestProducer producer = TestProducer.endless();
-    assertThat(serverHandler().calls().get(0).replyStream(producer, LoadReport.NONE)).isTrue();
+    assertThat(serverHandler().calls().get(1).replyStream(producer, LoadReport.NONE)).isTrue();
     await().until(producer::cancelled);
   }
 

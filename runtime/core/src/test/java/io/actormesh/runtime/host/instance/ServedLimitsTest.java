@@ -16,7 +16,6 @@ import io.actormesh.runtime.policy.CallLimit.At;
 import io.actormesh.runtime.policy.CallLimit.Most;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.throttle.Rate;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +78,7 @@ class ServedLimitsTest {
   void inFlightLimitAppliesToAllCallers() {
     limit(At.SERVICE, Optional.empty(), new Most.InFlight(2));
     FakeCall first = say();
-    FakeCall second = mesh.call(mesh.say("x").withTimeout(Duration.ofMillis(200)));
+    FakeCall second = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
     await().until(() -> replyRefs.size() == 2);
     assertThat(say().awaitRefusal()).isEqualTo(RefusalReason.IN_FLIGHT_LIMIT);
     assertThat(mesh.call(mesh.note("other")).await().kind()).isEqualTo("accepted");

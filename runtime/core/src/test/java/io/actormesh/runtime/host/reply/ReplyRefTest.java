@@ -109,7 +109,7 @@ class ReplyRefTest {
   @Test
   void resolvesByPathAfterDeadlineUntilServiceReplies() {
     mesh.serve(this::storingReplyRefs);
-    FakeCall call = mesh.call(mesh.say("x").withTimeout(Duration.ofMillis(200)));
+    FakeCall call = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
     await().until(() -> !refs.isEmpty());
     InternalActorRef ref = (InternalActorRef) Adapter.toClassic(refs.get(0));
     ActorPath path = ref.path();
@@ -125,7 +125,7 @@ class ReplyRefTest {
   @Test
   void canBeForwardedAfterDeadline() {
     mesh.serve(this::storingReplyRefs);
-    FakeCall call = mesh.call(mesh.say("x").withTimeout(Duration.ofMillis(100)));
+    FakeCall call = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
     assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     InternalActorRef ref = (InternalActorRef) Adapter.toClassic(refs.get(0));
 
@@ -207,7 +207,7 @@ class ReplyRefTest {
   @Test
   void watchersAreNotifiedAtDeadline() {
     mesh.serve(this::storingReplyRefs);
-    FakeCall call = mesh.call(mesh.say("x").withTimeout(Duration.ofMillis(200)));
+    FakeCall call = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
     await().until(() -> !refs.isEmpty());
     TestProbe<Object> probe = mesh.kit.createTestProbe();
     watcher(refs.get(0), probe.ref());
