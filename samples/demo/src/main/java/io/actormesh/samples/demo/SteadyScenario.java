@@ -31,11 +31,10 @@ final class SteadyScenario implements Scenario {
     mesh.traffic().resume();
     mesh.pause(DURATION);
     Window window = mesh.traffic().pause();
-    String rate =
-        window.successesPerSecond() + " of " + Traffic.REQUESTS_PER_SECOND + " requests per second";
+    String rate = window.successesPerSecond() + " requests per second";
     return new Result(
         window.latency() + " at " + rate + "; " + window.failed(),
-        List.of("The shop served " + rate + "."),
+        List.of("The shop served " + rate + "; the target is " + Traffic.REQUESTS_PER_SECOND + "."),
         List.of());
   }
 }
