@@ -159,7 +159,7 @@ class MeshNodeTest {
     ServicePolicy before = node.policies().of("greeter").current();
     OperationPolicy shortDeadline =
         new OperationPolicy(
-            Duration.ofMillis(50),
+            Duration.ofSeconds(1),
             before.defaults().priority(),
             false,
             1,
