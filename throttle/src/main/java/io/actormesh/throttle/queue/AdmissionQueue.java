@@ -7,6 +7,8 @@ import io.actormesh.throttle.Work;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>There are four priority classes, which are served in strict priority order.
  *   <li>Within a class, callers are served in turn ({@link FairQueue}).
- *   <li>All requests are admitted while the server keeps up. Under overload, each class is limited
- *       to the concurrency that keeps the server busy and the queueing delay short. That limit is
- *       divided among the callers by weight ({@link Work#weight}).
- *   <li>The limit takes effect immediately if more requests are in flight than can complete before
+ *   <li>All requests are admitted while the server keeps up. Under overload, each operation of a
+ *       class is limited to the concurrency that keeps the server busy and the queueing delay
+ *       short. That limit is divided among the callers by weight ({@link Work#weight}).
+ *   <li>The limit takes effect immediately if more requests are queued than can complete before
  *       their deadlines.
  * </ul>
  *
@@ -40,7 +42,7 @@ public final class AdmissionQueue<E extends QueuedWork> {
   private final List<PriorityClassQueue<E>> classQueues = new ArrayList<>();
   private final DequeueIntervalEstimate dequeueInterval = new DequeueIntervalEstimate();
   private final CallerTimeoutEstimate callerTimeout = new CallerTimeoutEstimate();
-  private final AdmissionLevel admissionLevel = new AdmissionLevel();
+  private final Map<String, AdmissionLevel> levels = new ConcurrentHashMap<>();
 
   /**
    * Creates an empty queue with the default limit algorithm.
@@ -59,7 +61,13 @@ public final class AdmissionQueue<E extends QueuedWork> {
    */
   public AdmissionQueue(String name, Supplier<LimitAlgorithm> algorithm) {
     for (int i = 0; i < AdmissionLevel.CLASSES; i++) {
-      classQueues.add(new PriorityClassQueue<>(name, algorithm));
+      classQueues.add(
+          new PriorityClassQueue<>(
+              operation ->
+                  new OperationLimit(
+                      name,
+                      algorithm,
+                      levels.computeIfAbsent(operation, any -> new AdmissionLevel()))));
     }
   }
 
@@ -69,29 +77,31 @@ public final class AdmissionQueue<E extends QueuedWork> {
    */
   public Decision tryAdmit(E work, long nowNanos) {
     PriorityClassQueue<E> queue = queueFor(work);
+    OperationLimit limit = queue.limitOf(work.operation());
+    work.limit = limit;
     long remainingNanos = work.timeLeftNanos(nowNanos);
-    if (callerTimeout.recordAndCheckTypical(remainingNanos) && queue.isUnlimited()) {
-      queue.checkDeadlineCapacity(maxTimelyRequests(work, remainingNanos));
+    if (callerTimeout.recordAndCheckTypical(remainingNanos) && limit.value() == 0) {
+      queue.checkDeadlineCapacity(limit, maxTimelyRequests(work, remainingNanos));
     }
-    Decision decision = queue.tryAdmit(work, nowNanos);
+    Decision decision = limit.tryAdmit(work, nowNanos);
     if (work.isRetry()) {
       return decision;
     }
     if (decision.admitted()) {
-      admissionLevel.onAdmitted(work.priorityClass(), nowNanos);
+      limit.level.onAdmitted(work.priorityClass(), nowNanos);
     } else {
-      admissionLevel.onRejected(work.priorityClass(), nowNanos);
+      limit.level.onRejected(work.priorityClass(), nowNanos);
     }
-    if (AdmissionLevel.affectsClass(admissionLevel.cut(), work.priorityClass())) {
+    if (AdmissionLevel.affectsClass(limit.level.cut(), work.priorityClass())) {
       // Callers are shedding requests of this priority class, so the low arrival rate does not mean
       // that the overload has ended. The concurrency limit must stay in effect.
-      queue.markSaturated();
+      limit.markSaturated();
     }
     return decision;
   }
 
   /**
-   * Returns the maximum number of requests of the same priority class that may be in flight without
+   * Returns the maximum number of requests of the same priority class that may be queued without
    * making the given request miss its deadline.
    */
   private long maxTimelyRequests(E work, long remainingNanos) {
@@ -101,22 +111,37 @@ public final class AdmissionQueue<E extends QueuedWork> {
     }
     long capacity = (long) (MAX_QUEUE_TIME_FRACTION * remainingNanos / intervalNanos);
     for (int priority = 0; priority < work.priorityClass(); priority++) {
-      capacity -= classQueues.get(priority).limiter.inFlight();
+      capacity -= classQueues.get(priority).waiting();
     }
     return Math.max(0, capacity);
   }
 
-  /** Returns the current concurrency limit of a priority class, or 0 if the class is unlimited. */
+  /** Returns the sum of the concurrency limits of a priority class, or 0 if none is in effect. */
   public int limit(int priority) {
-    int limit = (int) classQueues.get(priority).limiter.limit();
-    return limit == PriorityClassQueue.UNLIMITED ? 0 : limit;
+    return classQueues.get(priority).totalLimit();
+  }
+
+  /** Returns the concurrency limit that applies to an admitted request, or 0 if there is none. */
+  public int limit(E work) {
+    return work.limit().value();
+  }
+
+  /** Returns the number of requests that count toward the same limit as the given one. */
+  public int inFlight(E work) {
+    return work.limit().limiter.inFlight();
+  }
+
+  /** Returns the highest {@link AdmissionLevel#cut} of the operations that have requests. */
+  public int cut() {
+    return classQueues.stream().mapToInt(PriorityClassQueue::highestCut).max().orElse(0);
   }
 
   /**
-   * Returns the number of priority levels that callers should shed. See {@link AdmissionLevel#cut}.
+   * Returns the number of priority levels that the callers of a request's operation should shed.
    */
-  public int cut() {
-    return admissionLevel.cut();
+  public int cut(QueuedWork work) {
+    AdmissionLevel level = work.limit == null ? levels.get(work.operation()) : work.limit.level;
+    return level == null ? 0 : level.cut();
   }
 
   /**
@@ -124,7 +149,7 @@ public final class AdmissionQueue<E extends QueuedWork> {
    * shadow mode.
    */
   public void admitAnyway(E work, long nowNanos) {
-    queueFor(work).limiter.admitAnyway(work, nowNanos);
+    work.limit().limiter.admitAnyway(work, nowNanos);
   }
 
   /**
@@ -132,7 +157,7 @@ public final class AdmissionQueue<E extends QueuedWork> {
    * The request must still be released.
    */
   public void markSaturated(E work) {
-    queueFor(work).markSaturated();
+    work.limit().markSaturated();
   }
 
   /** Adds an admitted request to the queue. */
@@ -158,8 +183,8 @@ public final class AdmissionQueue<E extends QueuedWork> {
   }
 
   /**
-   * Removes and returns a request that should be shed, or null if no request needs to be shed. If a
-   * priority class has far more requests in flight than its current limit, its oldest request is
+   * Removes and returns a request that should be shed, or null if no request needs to be shed. If
+   * an operation has far more requests in flight than its current limit, its oldest request is
    * returned. Otherwise, requests that were admitted before the overload was detected would delay
    * all later requests.
    */
@@ -186,9 +211,9 @@ public final class AdmissionQueue<E extends QueuedWork> {
    * even if the request is still queued.
    */
   public void release(E work, Outcome outcome, long nowNanos) {
-    queueFor(work).release(work, outcome, nowNanos);
+    work.limit().release(work, outcome, nowNanos);
     if (outcome == Outcome.SUCCESS && !work.isRetry()) {
-      admissionLevel.onCompleted();
+      work.limit().level.onCompleted();
     }
   }
 

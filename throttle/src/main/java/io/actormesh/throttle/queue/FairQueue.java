@@ -1,6 +1,7 @@
 package io.actormesh.throttle.queue;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,18 +58,19 @@ public final class FairQueue<E extends QueuedWork> {
   }
 
   /**
-   * Removes and returns the oldest request, bypassing the scheduler. Returns null if the queue is
-   * empty or the oldest request is {@linkplain QueuedWork#promised() guaranteed to run}.
+   * Removes and returns the oldest request if it meets the condition, bypassing the scheduler.
+   * Returns null if the queue is empty or the oldest request is {@linkplain QueuedWork#promised()
+   * guaranteed to run}.
    */
   @SuppressWarnings("unchecked") // The queue contains only elements of type E.
-  public @Nullable E takeOldest() {
+  public @Nullable E takeOldestIf(Predicate<QueuedWork> condition) {
     QueuedWork added = inbox.get() == null ? null : inbox.getAndSet(null);
     if (scheduler.isEmpty()) {
       scheduler.reset();
     }
     assignToFlows(added);
     QueuedWork first = oldest;
-    if (first == null || first.promised()) {
+    if (first == null || first.promised() || !condition.test(first)) {
       return null;
     }
     // The oldest request is normally also first in its caller's queue. If that queue still starts

@@ -1,89 +1,88 @@
 package io.actormesh.throttle.queue;
 
-import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.Decision;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.adaptive.AdaptiveLimit;
-import io.actormesh.throttle.adaptive.LimitAlgorithm;
-import io.actormesh.throttle.adaptive.SwitchableLimitRule;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue and the adaptive limit of one priority class. Each class has a separate limit, so that
- * an overload of low-priority requests does not cause high-priority requests to be rejected.
+ * The queue of one priority class, and the limits of its operations. All operations share the
+ * queue, which keeps the requests of each caller in order.
  */
 final class PriorityClassQueue<E extends QueuedWork> {
-
-  static final int UNLIMITED = 1 << 24;
   private static final Duration TARGET = Duration.ofMillis(5);
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /**
-   * The multiple of the concurrency limit above which queued requests are shed. {@link
-   * WeightedFairShares} exceeds the limit by at most 75%, or by 6 requests for a small limit, so
-   * this threshold is reached only after the limit has been lowered.
-   */
-  private static final long SURPLUS_FACTOR = 2;
-
-  private static final long SURPLUS_MARGIN = 5;
-
-  private final AdaptiveLimit limit;
-  final ConcurrencyLimiter limiter;
+  private final Function<String, OperationLimit> newLimit;
+  private final Map<String, OperationLimit> byOperation = new ConcurrentHashMap<>();
+  private final List<OperationLimit> limits = new CopyOnWriteArrayList<>();
   private final FairQueue<E> queue = new FairQueue<>();
-  private final WeightedFairShares shares = new WeightedFairShares();
   private final StandingQueueDetector standingQueueDetector =
       new StandingQueueDetector(TARGET, INTERVAL);
   private boolean hasStandingQueue;
 
-  PriorityClassQueue(String name, Supplier<LimitAlgorithm> algorithm) {
-    limit = new AdaptiveLimit(new SwitchableLimitRule(algorithm), 1, UNLIMITED, UNLIMITED);
-    limiter = new ConcurrencyLimiter(name, limit);
+  PriorityClassQueue(Function<String, OperationLimit> limitFactory) {
+    newLimit =
+        operation -> {
+          OperationLimit created = limitFactory.apply(operation);
+          limits.add(created);
+          return created;
+        };
   }
 
-  /** Returns whether no limit is in effect because no overload has been detected. */
-  boolean isUnlimited() {
-    return limit.value() == UNLIMITED;
+  OperationLimit limitOf(String operation) {
+    OperationLimit limit = byOperation.get(operation);
+    return limit == null ? byOperation.computeIfAbsent(operation, newLimit) : limit;
+  }
+
+  /** Returns the sum of the limits that are in effect. */
+  int totalLimit() {
+    return limits.stream().mapToInt(OperationLimit::value).sum();
+  }
+
+  /** Returns the highest cut. Idle operations are skipped, because only arrivals update a cut. */
+  int highestCut() {
+    return limits.stream()
+        .filter(limit -> limit.limiter.inFlight() > 0)
+        .mapToInt(limit -> limit.level.cut())
+        .max()
+        .orElse(0);
+  }
+
+  int waiting() {
+    int sum = 0;
+    for (int i = 0; i < limits.size(); i++) {
+      sum += limits.get(i).waiting();
+    }
+    return sum;
   }
 
   /**
-   * Activates or lowers the concurrency limit if more requests are in flight than can complete
-   * before their deadlines.
+   * Activates the limit of an operation if more requests are queued than can complete before their
+   * deadlines, and the operation has at least an equal part of them.
    */
-  void checkDeadlineCapacity(long maxTimelyRequests) {
-    if (limiter.inFlight() > maxTimelyRequests) {
-      limit.late((int) maxTimelyRequests);
+  void checkDeadlineCapacity(OperationLimit limit, long maxTimelyRequests) {
+    long own = limit.waiting();
+    if (own > 0 && own * limits.size() >= maxTimelyRequests) {
+      long all = Math.max(own, waiting());
+      if (all >= maxTimelyRequests) {
+        limit.limitWaiting(maxTimelyRequests * own / all);
+      }
     }
   }
 
-  /**
-   * Reports that callers or another limiter are rejecting requests of this priority class. See
-   * {@link AdaptiveLimit#full}.
-   */
-  void markSaturated() {
-    limit.full();
-  }
-
-  Decision tryAdmit(E work, long nowNanos) {
-    // Per-caller fair shares are not computed while the concurrency is unlimited.
-    return isUnlimited()
-        ? limiter.tryAcquire(QueuedWork.ONE, nowNanos)
-        : shares.tryAdmit(limiter, work, nowNanos);
-  }
-
-  void release(E work, Outcome outcome, long nowNanos) {
-    limiter.release(work, outcome, work.arrivedNanos(), nowNanos);
-    shares.release(work);
-  }
-
   void add(E work) {
+    work.limit().queued.incrementAndGet();
     queue.add(work);
   }
 
   @Nullable E take(boolean newestFirst, DequeueIntervalEstimate dequeueInterval, long nowNanos) {
     E work = newestFirst && hasStandingQueue ? queue.takeNewest() : queue.take();
     if (work != null) {
+      work.limit().queued.decrementAndGet();
       long oldest = Math.min(work.arrivedNanos(), queue.oldestArrivedNanos(nowNanos));
       if (!work.ended()) {
         dequeueInterval.onDequeued(oldest, nowNanos);
@@ -94,10 +93,18 @@ final class PriorityClassQueue<E extends QueuedWork> {
     return work;
   }
 
+  /** Removes the oldest request if its operation has far more requests than its limit allows. */
   @Nullable E takeSurplus() {
-    return limiter.inFlight() > SURPLUS_FACTOR * limiter.limit() + SURPLUS_MARGIN
-        ? queue.takeOldest()
-        : null;
+    for (int i = 0; i < limits.size(); i++) {
+      if (limits.get(i).hasSurplus()) {
+        E work = queue.takeOldestIf(oldest -> oldest.limit().hasSurplus());
+        if (work != null) {
+          work.limit().queued.decrementAndGet();
+        }
+        return work;
+      }
+    }
+    return null;
   }
 
   void recordRunTime(long nanos) {

@@ -1,5 +1,7 @@
 package io.actormesh.throttle.queue;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.throttle.Work;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ public abstract class QueuedWork implements Work {
   @Nullable QueuedWork nextArrival;
 
   boolean taken;
+
+  /** The limit of this request's operation, which is set on admission. */
+  @Nullable OperationLimit limit;
 
   /** Whether this request is counted toward its caller's fair share. */
   boolean counted;
@@ -62,6 +67,15 @@ public abstract class QueuedWork implements Work {
    */
   protected boolean promised() {
     return false;
+  }
+
+  /** Returns the name of the operation. The number of names must be bounded. */
+  public String operation() {
+    return "";
+  }
+
+  OperationLimit limit() {
+    return requireNonNull(limit);
   }
 
   void onTaken(long queueDelayNanos) {

@@ -206,11 +206,11 @@ class FairQueueTest {
     Item first = add(1);
     Item second = add(2);
     Item third = add(1);
-    assertThat(queue.takeOldest()).isSameAs(first);
+    assertThat(queue.takeOldestIf(any -> true)).isSameAs(first);
     second.promised = true;
-    assertThat(queue.takeOldest()).isNull();
+    assertThat(queue.takeOldestIf(any -> true)).isNull();
     assertThat(takeSenders(2)).containsExactlyInAnyOrder(1, 2);
-    assertThat(queue.takeOldest()).isNull();
+    assertThat(queue.takeOldestIf(any -> true)).isNull();
     assertThat(third.taken).isTrue();
   }
 
