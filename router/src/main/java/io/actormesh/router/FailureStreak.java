@@ -16,6 +16,8 @@ public final class FailureStreak {
   /** The interval within which several failures count as a single failure. */
   public static final long MOMENT_NANOS = 10_000_000;
 
+  private static final long RECENT_NANOS = 2_000_000_000;
+
   private final AtomicInteger length = new AtomicInteger();
   private volatile long latestNanos;
 
@@ -46,6 +48,14 @@ public final class FailureStreak {
   public void set(int failures, long nowNanos) {
     latestNanos = nowNanos;
     length.set(failures);
+  }
+
+  /**
+   * Returns whether the endpoint has failed in the last 2 seconds, even if it has replied since.
+   */
+  public boolean hasFailedRecently(long nowNanos) {
+    long latest = latestNanos;
+    return latest != 0 && nowNanos - latest < RECENT_NANOS;
   }
 
   /** Returns the number of consecutive failures. */

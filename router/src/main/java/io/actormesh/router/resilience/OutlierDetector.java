@@ -116,7 +116,8 @@ public final class OutlierDetector {
           endpoint, state, probeResult, latencyNanos, nowNanos, current.settings());
       probe.schedule(current.endpoints());
     } else if (recordResult(endpoint.ejection(), result, latencyNanos, nowNanos)
-        >= current.settings().failures()) {
+            >= current.settings().failures()
+        && !(result == AttemptResult.FAILED && failsLikeItsPeers(endpoint, current, nowNanos))) {
       onConsecutiveFailures(endpoint, current, nowNanos);
     }
     compareIfDue(current, nowNanos);
@@ -174,6 +175,27 @@ public final class OutlierDetector {
       case UNKNOWN -> {}
     }
     return 0;
+  }
+
+  /**
+   * Returns whether the failures of an endpoint are probably caused by the requests: it still
+   * answers other calls, and most of its peers have failed recently too. An ejection would then
+   * only take capacity from the healthy requests. The comparison of success rates still applies.
+   */
+  private static boolean failsLikeItsPeers(Endpoint endpoint, Config current, long nowNanos) {
+    if (!endpoint.ejection().tally().answering(nowNanos)) {
+      return false;
+    }
+    int peers = 0;
+    int failing = 0;
+    for (Endpoint peer : current.endpoints().endpoints()) {
+      // Peers without recent calls, such as those outside this node's subset, are no evidence.
+      if (!peer.equals(endpoint) && peer.ejection().tally().answering(nowNanos)) {
+        peers++;
+        failing += peer.ejection().streak().hasFailedRecently(nowNanos) ? 1 : 0;
+      }
+    }
+    return 2 * failing > peers || current.endpoints().endpoints().size() == 1;
   }
 
   private void onConsecutiveFailures(Endpoint endpoint, Config current, long nowNanos) {
