@@ -164,6 +164,7 @@ public final class ServedService<C> {
   boolean sweep(long now) {
     boolean callsRemain = false;
     for (Instance<C> instance : instances) {
+      instance.lifecycle().checkReplacement(now);
       callsRemain |= instance.scheduler().sweep(now);
     }
     return callsRemain;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host;
 
+import io.actormesh.runtime.host.actor.ExceptionLog;
 import io.actormesh.runtime.host.instance.InstanceChange;
 import io.actormesh.runtime.host.instance.ServedLimits;
 import io.actormesh.runtime.host.reply.RefusalMessages;
@@ -29,6 +30,7 @@ public final class ServiceContext {
   private final BooleanSupplier leaseCheck;
   private final boolean keyed;
   private final PersistenceStats persistence;
+  private final ExceptionLog exceptions;
   private volatile boolean draining;
   private volatile @Nullable Refusal suspension;
 
@@ -58,6 +60,7 @@ public final class ServiceContext {
     this.leaseCheck = leaseCheck;
     this.keyed = keyed;
     this.persistence = new PersistenceStats(name, host.ticker());
+    this.exceptions = new ExceptionLog(host.ticker());
     this.name = name;
     this.schema = schema;
     this.policy = policy;
@@ -130,5 +133,9 @@ public final class ServiceContext {
 
   public PersistenceStats persistence() {
     return persistence;
+  }
+
+  public ExceptionLog exceptions() {
+    return exceptions;
   }
 }

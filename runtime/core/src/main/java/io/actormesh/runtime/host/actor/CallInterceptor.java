@@ -97,19 +97,16 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
   private Behavior<C> apply(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
-    try {
-      Behavior<C> next = run(call, message, context, target);
-      if (!Behavior.isAlive(next)) {
-        instance.lifecycle().onActorStopping();
-      }
-      return next;
-    } catch (Throwable failure) {
-      // The supervisor will restart the actor, but its calls are failed immediately so that their
-      // callers do not have to wait for that.
-      Throwable cause = PekkoInternals.unwrapUnstashed(failure);
-      instance.lifecycle().onActorTerminated(RefusalMessages.actorFailed(describe(), cause));
-      throw failure;
+    Behavior<C> next = run(call, message, context, target);
+    if (!Behavior.isAlive(next) && !isReplaceable()) {
+      instance.lifecycle().onActorStopping();
     }
+    return next;
+  }
+
+  @Override
+  protected void onReplaceable() {
+    instance.lifecycle().onReplacementStarted();
   }
 
   /** Returns the message of a call. If it cannot be decoded, fails the call and returns null. */

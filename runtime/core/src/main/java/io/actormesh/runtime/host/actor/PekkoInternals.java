@@ -7,12 +7,15 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.internal.AdaptMessage;
+import org.apache.pekko.actor.typed.internal.AdaptWithRegisteredMessageAdapter;
 import org.apache.pekko.actor.typed.internal.BehaviorImpl;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
 import org.apache.pekko.actor.typed.internal.StashBufferImpl;
 import org.apache.pekko.actor.typed.internal.UnstashException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Inspects properties of a running behavior for which Pekko has no public API: whether a persistent
@@ -153,6 +156,21 @@ public final class PekkoInternals {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("This version of Pekko Persistence is not supported.", e);
     }
+  }
+
+  /** Applies the function of {@code pipeToSelf} or {@code context.ask} to an undelivered result. */
+  static @Nullable Object adapt(Object message) {
+    return message instanceof AdaptMessage<?, ?> pending ? pending.adapt() : message;
+  }
+
+  /** Returns whether an undelivered message still needs the receiver's message adapter. */
+  static boolean needsRegisteredAdapter(Object message) {
+    return message instanceof AdaptWithRegisteredMessageAdapter<?>;
+  }
+
+  /** Returns the exception for which a supervisor has stopped the actor, or null. */
+  static @Nullable Throwable failureOf(Behavior<?> behavior) {
+    return behavior instanceof BehaviorImpl.FailedBehavior failed ? failed.cause() : null;
   }
 
   /** Returns whether a supervisor has stopped the actor because of an exception. */

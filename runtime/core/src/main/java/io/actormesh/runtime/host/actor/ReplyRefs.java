@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.actor;
 import io.actormesh.runtime.host.reply.ReplyRef;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -16,11 +17,19 @@ public final class ReplyRefs {
   /** The search depth that finds the reply reference of a command within a wrapper message. */
   private static final int MAX_DEPTH = 2;
 
+  private static final int MAX_ELEMENTS = 256;
+
   private ReplyRefs() {}
 
   /** Returns an identity set, because the equality of references would register their paths. */
   public static Set<ReplyRef> in(Object message) {
     return search(message, MAX_DEPTH);
+  }
+
+  /** Returns the references of {@link #in}, and those in further wrappers or in a batch. */
+  static Set<ReplyRef> nestedIn(Object message) {
+    Set<ReplyRef> found = in(message);
+    return found.isEmpty() ? search(message, 2 * MAX_DEPTH) : found;
   }
 
   /** Returns the reply references that are fields of the message itself. */
@@ -40,10 +49,12 @@ public final class ReplyRefs {
         if (Adapter.toClassic(reference) instanceof ReplyRef replyRef) {
           found.add(replyRef);
         }
+      } else if (value instanceof Collection<?> batch && depth >= MAX_DEPTH) {
+        batch.stream().limit(MAX_ELEMENTS).forEach(element -> collect(element, depth - 1, found));
       } else if (value != null && depth > 0) {
         collectFields(value, depth - 1, found);
       }
-    } catch (IllegalAccessException | UnsupportedOperationException | LinkageError ignored) {
+    } catch (IllegalAccessException | RuntimeException | LinkageError ignored) {
       // The value is a reference without a classic counterpart, or reflection cannot inspect it.
     }
   }

@@ -57,6 +57,11 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   private boolean wasReady;
 
+  /** Whether the behavior has received a call, or a message that belongs to one. */
+  private boolean hasServed;
+
+  private boolean replaceable;
+
   public ServiceInterceptor(Instance<C> instance) {
     super(Object.class);
     this.instance = instance;
@@ -105,6 +110,17 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    */
   protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {}
 
+  /** Runs when the actor is about to stop, and {@link #isReplaceable} has become true. */
+  protected void onReplaceable() {}
+
+  /**
+   * Returns whether the actor has stopped because of an exception, has failed the affected calls
+   * itself, and must be replaced without a backoff.
+   */
+  public final boolean isReplaceable() {
+    return replaceable;
+  }
+
   /** Runs when the actor stops. */
   protected void onStopped() {}
 
@@ -131,8 +147,26 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   public final Behavior<C> aroundReceive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     ThreadOccupancy.Slot thread = instance.occupyThread();
+    Object trigger = message;
     try {
-      return receive(context, message, target);
+      if (message instanceof LateMessage late) {
+        Object adopted = late.adoptBy(this);
+        if (adopted == null) {
+          return Behaviors.same();
+        }
+        hasServed = true;
+        if (PekkoInternals.needsRegisteredAdapter(adopted)) {
+          context.asJava().getSelf().tell(adopted);
+          return Behaviors.same();
+        }
+        trigger = adopted;
+      }
+      return receive(context, trigger, target);
+    } catch (Throwable thrown) {
+      if (!tryContain(thrown, trigger)) {
+        throw thrown;
+      }
+      return Behaviors.stopped();
     } finally {
       thread.leave();
     }
@@ -175,16 +209,66 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       return signal instanceof PostStop || signal instanceof PreRestart
           ? next
           : resume(context, observe(context, next));
+    } catch (Throwable thrown) {
+      if (signal instanceof PostStop || !tryContain(thrown, signal)) {
+        throw thrown;
+      }
+      return Behaviors.stopped();
     } finally {
       thread.leave();
     }
   }
 
+  /**
+   * Fails the call that caused an exception, and prepares the immediate replacement of the actor.
+   * Returns false if the next actor would probably fail too, so that it needs a backoff. Each
+   * immediate replacement follows a call, so an actor cannot restart in a loop.
+   */
+  private boolean tryContain(Throwable thrown, Object trigger) {
+    SupervisedFailure failure = new SupervisedFailure(thrown, trigger, true);
+    Throwable cause = failure.cause();
+    boolean fatal = cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
+    if (!hasServed || !wasReady || fatal || StoreFailures.isStoreFailure(cause)) {
+      return false;
+    }
+    replaceable = true;
+    onReplaceable();
+    Refusal refusal = RefusalMessages.failed(cause);
+    if (currentCall != null) {
+      currentCall.fail(refusal, Outcome.IGNORED);
+      currentCall = null;
+    }
+    failure.failEarlierCalls(this, refusal);
+    instance
+        .exceptions()
+        .log("The actor of " + describe() + " failed and is being replaced", cause);
+    return true;
+  }
+
+  /** Fails all calls of an actor whose own supervisor has stopped it, if it can be replaced. */
+  private Behavior<C> containStop(Behavior<C> next) {
+    Throwable cause = PekkoInternals.failureOf(next);
+    if (cause == null || !tryContain(cause, PostStop.instance())) {
+      return next;
+    }
+    Refusal refusal = RefusalMessages.failed(PekkoInternals.unwrapUnstashed(cause));
+    instance.forEachCall(
+        call -> {
+          if (call.isAwaitingReplyFrom(this)) {
+            call.fail(refusal, Outcome.IGNORED);
+          }
+        });
+    return Behaviors.stopped();
+  }
+
   /** Applies the behavior to a started call, and returns the next behavior. */
   public final Behavior<C> run(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    hasServed = true;
+    currentCall = call;
     Behavior<C> result = CallScope.apply(call, message, context, target, mayHaveStashed);
     if (Behavior.isUnhandled(result)) {
+      currentCall = null;
       call.fail(RefusalMessages.unhandled(call.operation()), Outcome.IGNORED);
       return result;
     }
@@ -192,7 +276,6 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       mayHaveStashed = true;
       call.awaitReplyFrom(this);
     }
-    currentCall = call;
     return observe(context, result);
   }
 
@@ -257,7 +340,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       }
       currentCall = null;
     }
-    return next;
+    return containStop(next);
   }
 
   private void enter(ActorPhase next) {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.ServedService;
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
+import io.actormesh.runtime.host.keyed.KeyedActors;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.UnhandledMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -31,7 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The parent actor of a service's instances. It spawns their actors from the application's factory.
- * If an actor fails or stops, the supervisor restarts it after a backoff.
+ * An actor that fails while serving calls is replaced immediately. After any other termination, the
+ * supervisor waits for a backoff.
  */
 final class ServiceSupervisor<C> {
 
@@ -39,6 +42,8 @@ final class ServiceSupervisor<C> {
   sealed interface Command {}
 
   private record Spawn(int instance) implements Command {}
+
+  private record Undelivered(DeadLetter letter) implements Command {}
 
   private record Unhandled(UnhandledMessage event) implements Command {}
 
@@ -95,10 +100,17 @@ final class ServiceSupervisor<C> {
         .getSystem()
         .eventStream()
         .tell(new EventStream.Subscribe<>(UnhandledMessage.class, unhandled));
+    context
+        .getSystem()
+        .eventStream()
+        .tell(
+            new EventStream.Subscribe<>(
+                DeadLetter.class, context.messageAdapter(DeadLetter.class, Undelivered::new)));
     instances.forEach(this::spawn);
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
         .onMessage(Unhandled.class, this::onUnhandled)
+        .onMessage(Undelivered.class, this::onUndelivered)
         .onMessageEquals(Stop.NOW, this::onStop)
         .onSignal(ChildFailed.class, this::onFailed)
         .onSignal(Terminated.class, this::onStopped)
@@ -133,6 +145,24 @@ final class ServiceSupervisor<C> {
     return Behaviors.same();
   }
 
+  /** Forwards a message for a terminated service actor to its successor. */
+  private Behavior<Command> onUndelivered(Undelivered undelivered) {
+    ActorPath recipient = undelivered.letter().recipient().path();
+    ActorPath instance = service.keyed() ? recipient.parent() : recipient;
+    if (stopping || !instance.parent().equals(context.getSelf().path())) {
+      return Behaviors.same();
+    }
+    LateMessage late = LateMessage.of(undelivered.letter());
+    Object message = service.keyed() ? new KeyedActors.Forward(recipient.name(), late) : late;
+    // If the successor has not been spawned yet, the message returns as another dead letter.
+    for (ActorRef<?> actor : actors.keySet()) {
+      if (actor.path().name().equals(instance.name())) {
+        actor.unsafeUpcast().tell(message);
+      }
+    }
+    return Behaviors.same();
+  }
+
   private Behavior<Command> onStop() {
     stopping = true;
     actors.keySet().forEach(context::stop);
@@ -152,6 +182,12 @@ final class ServiceSupervisor<C> {
   private Behavior<Command> onTerminated(Terminated signal, Refusal refusal, Throwable cause) {
     Incarnation<C> incarnation = actors.remove(signal.getRef());
     if (incarnation == null) {
+      return Behaviors.same();
+    }
+    if (incarnation.instance().lifecycle().claimReplacement() && !stopping) {
+      incarnation.instance().lifecycle().onRestartScheduled();
+      backoffs.remove(incarnation.instance().id());
+      spawn(incarnation.instance());
       return Behaviors.same();
     }
     incarnation.instance().lifecycle().onActorTerminated(refusal);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * An exception that the application's supervisor has handled.
+ * An exception that the application's supervisor or the host has handled.
  *
  * @param thrown the exception, which Pekko has wrapped if an unstashed message caused it
  * @param trigger the message or signal that the actor was processing
@@ -35,7 +35,7 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
    * another actor may still reply.
    */
   void failEarlierCalls(ServiceInterceptor<?> actor, Refusal refusal) {
-    Set<ReplyRef> carried = ReplyRefs.in(trigger);
+    Set<ReplyRef> carried = ReplyRefs.nestedIn(trigger);
     // Pekko does not expose which unstashed message failed, so it can be that of any earlier call.
     boolean mayHaveLostCalls = PekkoInternals.isUnstashFailure(thrown);
     Instance<?> instance = actor.instance;
@@ -45,9 +45,17 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
           if (!call.isAwaitingReplyFrom(actor)) {
             return;
           }
-          if (carried.contains(call.replyRef())) {
+          // The key of a deduplicated call can commit only with the events of the actor that began
+          // it.
+          if (carried.contains(call.replyRef())
+              || (actor.isReplaceable() && call.guard() != null)) {
             call.fail(refusal, Outcome.IGNORED);
-          } else if (mayHaveLostCalls) {
+            return;
+          }
+          if (restarted) {
+            call.onActorFailed(cause().getClass());
+          }
+          if (mayHaveLostCalls) {
             call.failUnlessAnswered(refusal, nowNanos, GRACE_PERIOD.toNanos());
           }
         });

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
@@ -68,8 +69,14 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
     if (expire(call)) {
       return;
     }
-    if (call.markOverdue(UNANSWERED)) {
+    Class<?> actorFailure = call.actorFailure();
+    if (call.markOverdue(
+        actorFailure == null ? UNANSWERED : RefusalMessages.lostInRestart(actorFailure))) {
       unanswered.incrementAndGet();
+    }
+    if (actorFailure != null) {
+      // The service has probably forgotten the call, which therefore does not indicate overload.
+      call.releaseIfOverdue(Limiter.Outcome.IGNORED);
     }
     long overdueNanos = now - call.deadlineNanos();
     if (overdueNanos > Math.max(MIN_OVERDUE_NANOS, call.deadlineNanos() - call.arrivedNanos())) {

@@ -66,6 +66,9 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
 
   private volatile @Nullable PendingFailure pendingFailure;
 
+  /** The exception after which the actor lost its state while this call was open, or null. */
+  private volatile @Nullable Class<?> actorFailure;
+
   /** The guard of a deduplicated call. It is set before the behavior receives the message. */
   private @Nullable ReplyGuard guard;
 
@@ -231,6 +234,24 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
   /** Returns whether {@link #awaitReplyFrom} was invoked for an actor. Runs on that actor. */
   public boolean isAwaitingReplyFrom(Object handlingActor) {
     return handlingActor.equals(actor);
+  }
+
+  /** Records that the actor has lost its state, and possibly this call's reply reference. */
+  public void onActorFailed(Class<?> exception) {
+    actorFailure = exception;
+  }
+
+  @Nullable Class<?> actorFailure() {
+    return actorFailure;
+  }
+
+  /** Hands an open call of a failed actor over to its successor. Returns false for other calls. */
+  public boolean tryAdopt(Object successor) {
+    boolean orphaned = actorFailure != null && !isFinished();
+    if (orphaned) {
+      actor = successor;
+    }
+    return orphaned;
   }
 
   /** Returns the reply reference, or null if this call is one-way or has not started. */

@@ -11,13 +11,9 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An open stream that an instance sends or receives. */
 public final class HostedStream implements StreamObserver {
-
-  private static final Logger LOG = LoggerFactory.getLogger(HostedStream.class);
 
   private final boolean reply;
   private final InstanceStreams owner;
@@ -123,7 +119,7 @@ public final class HostedStream implements StreamObserver {
   public void onProducerFailed(Throwable cause) {
     // A MeshFailure is routine: it comes from a stream or a call that the reply depends on.
     if (reply && !(cause instanceof MeshFailure)) {
-      LOG.warn("The source of {} failed", lifecycle, cause);
+      owner.exceptions().log("The source of " + lifecycle + " failed", cause);
     }
   }
 

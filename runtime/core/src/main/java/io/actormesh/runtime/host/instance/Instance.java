@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.actor.ExceptionLog;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.reply.RefusalMessages;
@@ -116,6 +117,10 @@ public final class Instance<C> {
 
   public PersistenceStats persistence() {
     return service.persistence();
+  }
+
+  public ExceptionLog exceptions() {
+    return service.exceptions();
   }
 
   public long nowNanos() {

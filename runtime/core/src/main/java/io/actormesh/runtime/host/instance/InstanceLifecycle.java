@@ -9,9 +9,12 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.throttle.Limiter.Outcome;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lifecycle of an instance: starting, ready, restarting and stopped. Publishes each change to
@@ -19,6 +22,9 @@ import org.apache.pekko.actor.typed.ActorRef;
  * thread-safe.
  */
 public final class InstanceLifecycle<C> {
+
+  /** The time after which queued calls stop waiting for the replacement of a failed actor. */
+  private static final long REPLACEMENT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final int id;
   private final ServiceContext service;
@@ -28,6 +34,10 @@ public final class InstanceLifecycle<C> {
   private final AtomicReference<Lifecycle> state = new AtomicReference<>(Lifecycle.STARTING);
   private final AtomicLong restarts = new AtomicLong();
   private volatile boolean registered;
+  private final AtomicBoolean replaceable = new AtomicBoolean();
+
+  /** The start of an immediate replacement, or null if none is in progress. */
+  private volatile @Nullable Long replacingSinceNanos;
 
   InstanceLifecycle(
       int id,
@@ -51,11 +61,12 @@ public final class InstanceLifecycle<C> {
   }
 
   /** Records that the instance's actor has started and can receive run tokens. */
-  public void onActorStarted(ActorRef<RunToken> actor) {
+  public synchronized void onActorStarted(ActorRef<RunToken> actor) {
+    replacingSinceNanos = null;
     tokens.open(actor);
     Lifecycle previous =
         state.getAndUpdate(current -> current == Lifecycle.STOPPED ? current : Lifecycle.READY);
-    if (previous != Lifecycle.STOPPED) {
+    if (previous != Lifecycle.STOPPED && previous != Lifecycle.READY) {
       // An instance that restarts during a drain runs its accepted one-way calls but must not
       // receive new calls.
       boolean draining = service.draining();
@@ -86,6 +97,34 @@ public final class InstanceLifecycle<C> {
   public void onActorTerminated(Refusal refusal) {
     failStarted(refusal);
     onActorStopping();
+  }
+
+  /**
+   * Records that the actor has failed and will be replaced immediately. The instance stays ready
+   * and keeps its calls, so its callers do not notice the replacement.
+   */
+  public void onReplacementStarted() {
+    tokens.close();
+    replaceable.set(true);
+    replacingSinceNanos = service.host().ticker().nowNanos();
+  }
+
+  /** Returns whether the terminated actor has invoked {@link #onReplacementStarted}. */
+  public boolean claimReplacement() {
+    return replaceable.getAndSet(false);
+  }
+
+  /** Takes the instance out of service if its old actor is slow to stop or its new one to start. */
+  public void checkReplacement(long nowNanos) {
+    Long since = replacingSinceNanos;
+    if (since != null && nowNanos - since > REPLACEMENT_TIMEOUT_NANOS) {
+      synchronized (this) {
+        if (since.equals(replacingSinceNanos)) {
+          replacingSinceNanos = null;
+          onActorStopping();
+        }
+      }
+    }
   }
 
   private void failStarted(Refusal refusal) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.actor.ExceptionLog;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
@@ -81,6 +82,10 @@ public final class InstanceStreams {
     if (terminating) {
       stream.lifecycle().abort(drainingFailure());
     }
+  }
+
+  ExceptionLog exceptions() {
+    return service.exceptions();
   }
 
   void onElement() {

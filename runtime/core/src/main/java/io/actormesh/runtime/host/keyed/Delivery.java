@@ -6,13 +6,14 @@ import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.HostedStream;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call in the mailbox of an entity. Once sent, a delivery is owned by the entity's thread; other
  * threads may use only its volatile fields, which hold its status.
  */
-final class Delivery<C> {
+final class Delivery<C> implements DeadLetterSuppression {
 
   /**
    * The call, or null once it has finished. The reference is cleared early, because the next sweep

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.host.actor.CallInterceptor;
+import io.actormesh.runtime.host.actor.LateMessage;
 import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.dedup.Deduplication;
 import io.actormesh.runtime.host.instance.HostedCall;
@@ -14,6 +15,7 @@ import io.actormesh.runtime.host.reply.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -77,6 +79,13 @@ public final class KeyedActors<C> {
    * A request to stop an entity after its calls have finished. Its next call starts a new actor.
    */
   public record Passivate(ActorRef<?> entity) implements Message {}
+
+  /**
+   * A message for a terminated entity.
+   *
+   * @param actorName the URL-encoded key
+   */
+  public record Forward(String actorName, LateMessage message) implements Message {}
 
   private enum Tick implements Message {
     CHECK_IDLE,
@@ -172,6 +181,7 @@ public final class KeyedActors<C> {
         .onMessage(Passivate.class, this::onPassivate)
         .onMessageEquals(Tick.CHECK_SUSPENSIONS, this::pollSuspensions)
         .onMessage(FlushEarlyCalls.class, this::onFlushEarlyCalls)
+        .onMessage(Forward.class, this::onForward)
         .onMessage(Retry.class, this::onRetry)
         .onMessageEquals(Tick.CHECK_IDLE, this::onIdleTick)
         .onMessageEquals(Tick.CHECK_PENDING_STOPS, this::pollPendingStops)
@@ -306,6 +316,14 @@ public final class KeyedActors<C> {
     }
   }
 
+  private Behavior<Message> onForward(Forward forward) {
+    KeyActor<C> actor = actors.get(URLDecoder.decode(forward.actorName(), StandardCharsets.UTF_8));
+    if (actor != null && actor.actor != null && actor.isBusy()) {
+      actor.actor.unsafeUpcast().tell(forward.message());
+    }
+    return Behaviors.same();
+  }
+
   private Behavior<Message> onRetry(Retry retry) {
     KeyActor<C> actor = actors.get(retry.key());
     if (actor != null && actor.actor == null) {
@@ -347,7 +365,11 @@ public final class KeyedActors<C> {
     actor.interceptor = interceptor;
     actor.stopping = false;
     actor.spawnedNanos = now;
-    actor.calls().forEach(ref::tell);
+    for (Delivery<C> delivery : actor.calls()) {
+      if (!delivery.started()) {
+        ref.tell(delivery);
+      }
+    }
     byRef.put(ref, actor);
     instance.setActorCount(byRef.size());
     byPartition.add(actor);
@@ -387,7 +409,12 @@ public final class KeyedActors<C> {
               ? RefusalMessages.startFailed(name, cause)
               : RefusalMessages.actorFailed(name, cause);
     }
+    boolean replace = interceptor.isReplaceable() && !stopRequested;
     for (Delivery<C> delivery : actor.removeCalls()) {
+      if (replace && delivery.started()) {
+        calls.add(actor, delivery);
+        continue;
+      }
       // Calls are not redelivered after a failed start, because the next actor would fail in the
       // same way.
       if (delivery.started()
@@ -397,6 +424,11 @@ public final class KeyedActors<C> {
       } else {
         redeliver(actor, delivery);
       }
+    }
+    if (replace && actor.actor == null && actor.isBusy()) {
+      // The successor receives the late messages of the started calls, and delays a handoff for
+      // them.
+      start(actor, now);
     }
     if (actor.actor == null && !actor.isBusy() && (cause == null || stopRequested)) {
       actors.remove(actor.key);

@@ -214,6 +214,16 @@ public final class RefusalMessages {
         RefusalReason.UNHANDLED, "the service returned Behaviors.unhandled() for " + operation);
   }
 
+  /** Creates the failure for a call that was open during a restart and was never answered. */
+  public static Refusal lostInRestart(Class<?> exception) {
+    // The exception's message is omitted, because it may describe another client's request.
+    return Refusal.of(
+        RefusalReason.UNANSWERED,
+        "the service did not reply before the deadline; its actor was restarted after "
+            + exception.getName()
+            + " and may have lost the reply reference");
+  }
+
   public static Refusal stopped() {
     return Refusal.of(RefusalReason.STOPPED, "the actor stopped before it replied");
   }

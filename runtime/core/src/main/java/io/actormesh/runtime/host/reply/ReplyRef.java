@@ -82,6 +82,10 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     return Adapter.toTyped(this);
   }
 
+  public HostedCall<?> call() {
+    return call;
+  }
+
   public CallContext context() {
     return call.context();
   }
