@@ -96,6 +96,7 @@ public final class AdaptiveLimit implements Limit {
       }
       window.add(outcome, work.waitedNanos(), latencyNanos, inFlight, nowNanos);
       long remainingNanos = work.timeLeftNanos(nowNanos);
+      window.recordTimeout((double) remainingNanos + latencyNanos);
       if (remainingNanos < 0) {
         window.markDeadlineMissed();
       } else if (outcome == Outcome.SUCCESS && remainingNanos > latencyNanos) {

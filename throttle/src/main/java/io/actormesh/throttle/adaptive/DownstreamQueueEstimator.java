@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>States: a queue is suspected while the mean exceeds twice the baseline, the minimum exceeds
  *       1.5 times its own baseline, and the extra time implies more than 5 queued requests. It is
  *       confirmed when this has lasted 500 ms and the concurrency has grown by 50%. The delay
- *       prevents a brief shift from fast to slow operations from being mistaken for a queue.
+ *       prevents a brief shift from fast to slow operations from being mistaken for a queue. A
+ *       {@link SurgeDetector} confirms a long queue earlier.
  * </ul>
  *
  * <p>The constants were tuned with {@code DownstreamQueueSimulationTest}. {@link SlowdownDetector}
@@ -47,6 +48,7 @@ final class DownstreamQueueEstimator {
    */
   private static final double TOLERANCE = 1.25;
 
+  private final SurgeDetector surge = new SurgeDetector();
   private double baselineMeanNanos;
   private double baselineMinNanos;
 
@@ -65,7 +67,11 @@ final class DownstreamQueueEstimator {
    */
   boolean detectQueue(Window window, boolean limited) {
     if (!detected && window.count() > 0) {
-      detected = confirmQueue(window, limited) && !window.hadEarlyCompletion();
+      boolean surging = surge.next(window);
+      detected = (confirmQueue(window, limited) && !window.hadEarlyCompletion()) || surging;
+      if (detected) {
+        surge.reset();
+      }
       if (!detected && !limited) {
         updateBaseline(window);
       }

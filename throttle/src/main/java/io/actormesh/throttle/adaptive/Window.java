@@ -19,6 +19,7 @@ public final class Window {
   private long minProcessingNanos;
   private long inFlightSum;
   private int mostInFlight;
+  private double maxTimeoutNanos;
   private boolean full;
   private boolean early;
   private boolean late;
@@ -35,6 +36,7 @@ public final class Window {
     minProcessingNanos = Long.MAX_VALUE;
     inFlightSum = 0;
     mostInFlight = 0;
+    maxTimeoutNanos = 0;
     full = false;
     early = false;
     late = false;
@@ -167,5 +169,14 @@ public final class Window {
   /** Returns the maximum number of requests in flight. */
   public int mostInFlight() {
     return mostInFlight;
+  }
+
+  void recordTimeout(double nanos) {
+    maxTimeoutNanos = Math.max(maxTimeoutNanos, nanos);
+  }
+
+  /** Returns the longest time from the admission of a request to its deadline. */
+  double maxTimeoutNanos() {
+    return maxTimeoutNanos;
   }
 }

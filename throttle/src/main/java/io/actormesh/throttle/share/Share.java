@@ -51,6 +51,11 @@ public final class Share {
     }
   }
 
+  /** Returns whether this share belongs to a holder, rather than to the limit as a whole. */
+  public boolean hasHolder() {
+    return parent != null;
+  }
+
   /** Moves an amount from this share to another one that is in use, without checking the limit. */
   public void moveTo(Share target, long amount) {
     if (target != this) {

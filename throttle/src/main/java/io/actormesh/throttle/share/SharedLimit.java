@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedLimit {
   private static final int RESERVE_DIVISOR = 10;
   private static final int UNATTRIBUTED_DIVISOR = 8;
+  private static final int BYSTANDER_DIVISOR = 16;
   private static final int LARGE_LIMIT = 1024;
   private static final long EXPLANATION_TTL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -80,7 +81,10 @@ public final class SharedLimit {
     return tryAcquire(claimant, amount, limit(), nowNanos);
   }
 
-  /** Acquires an amount for work that may use the limit only up to {@code ceiling}. */
+  /**
+   * Acquires an amount for work that may use the limit only up to {@code ceiling}, unless it is a
+   * {@linkplain #isBystander bystander}.
+   */
   public @Nullable Share tryAcquire(Claimant claimant, long amount, long ceiling, long nowNanos) {
     if (amount == 0) {
       return total;
@@ -88,13 +92,38 @@ public final class SharedLimit {
     while (true) {
       long before = used();
       boolean attributed = isAttributed(before + amount, ceiling);
-      if (attributed && before + amount + reserve(claimant, amount, nowNanos) > ceiling) {
+      long needed = attributed ? before + amount + reserve(claimant, amount, nowNanos) : 0;
+      if (needed > ceiling && (needed > limit() || !isBystander(claimant, amount))) {
         return null;
       }
       if (total.held.compareAndSet(before, before + amount)) {
         return attributed ? charge(claimant, amount) : total;
       }
     }
+  }
+
+  /**
+   * Acquires an amount of any size if the usage is at most {@code maxUsed}. Work that is larger
+   * than the limit could otherwise never run.
+   */
+  public @Nullable Share tryAcquireOversized(Claimant claimant, long amount, long maxUsed) {
+    for (long before = used(); before <= maxUsed; before = used()) {
+      if (total.held.compareAndSet(before, before + amount)) {
+        return charge(claimant, amount);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns whether the claimant's operation would hold at most a sixteenth of a default limit.
+   * Such work is exempt from a lower ceiling, which a single other holder can reach.
+   */
+  public boolean isBystander(Claimant claimant, long amount) {
+    Share service = total.child(claimant.serviceHolder());
+    Share operation = service == null ? null : service.child(claimant.operationHolder());
+    long held = operation == null ? 0 : operation.held.get();
+    return isDefault() && held + amount <= limit() / BYSTANDER_DIVISOR;
   }
 
   /** Returns whether {@link #tryAcquire} would grant one unit. */

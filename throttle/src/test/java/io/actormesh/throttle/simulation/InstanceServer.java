@@ -15,10 +15,10 @@ import java.util.IdentityHashMap;
  */
 final class InstanceServer implements Server {
 
-  /** The default of {@code throttle.instance-in-flight}. */
-  static final int DEFAULT_MAX_RUNNING = 512;
+  /** The default of {@code throttle.instance-in-flight} with 512 MiB of heap. */
+  static final int DEFAULT_MAX_RUNNING = 8192;
 
-  /** The default of {@code throttle.queue}. */
+  /** The length at which an instance treats its queue as saturated. */
   private static final int MAX_QUEUED = 1024;
 
   private final class Call extends QueuedWork {

@@ -6,6 +6,7 @@ import static io.actormesh.throttle.simulation.Simulation.MILLI;
 import static io.actormesh.throttle.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.simulation.RetryStorm.Protection;
 import io.actormesh.throttle.simulation.Simulation.Result;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how an instance's queue and default limit tell a surge from harmless changes. */
 @Tag("extended")
@@ -226,5 +228,44 @@ class SurgeSimulationTest {
   void retryStormEndsWithItsTriggerOnlyWithProtection(QueueLocation location) {
     assertThat(RetryStorm.run(location, Protection.ALL, 1).recoverySeconds()).isLessThan(3);
     assertThat(RetryStorm.run(location, Protection.NONE, 1).recoverySeconds()).isInfinite();
+  }
+
+  private static Simulation withLongTimeout(Server dependency, long seed) {
+    Server server = new InstanceServer(InstanceServer.DEFAULT_MAX_RUNNING, dependency);
+    return atHalfLoad(
+        new Simulation(
+            server,
+            new ConcurrencyLimiter("limit", QueueLocation.noLimit()),
+            SERVICE_TIME,
+            15 * SECOND,
+            seed));
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {1.3, 2, 5})
+  void downstreamQueueIsLimitedLongBeforeTheTimeout(double load) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Result result =
+          withLongTimeout(Server.pool(QueueLocation.WORKERS), seed)
+              .run(60 * SECOND, t -> CAPACITY * load);
+
+      assertThat(result.goodput() / CAPACITY).isGreaterThan(0.97);
+      assertThat(result.p99()).isLessThan(2000);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Slowdown.class)
+  void thousandsOfWaitingRequestsAreNotOverload(Slowdown slowdown) {
+    for (int seed = 1; seed <= 20; seed++) {
+      for (double load : new double[] {0.1, 0.5, 1}) {
+        Simulation simulation = withLongTimeout(Server.pool(1_000_000), seed);
+        simulation.serviceTime = random -> Math.min(14 * SECOND, 30 * slowdown.serviceTime(random));
+
+        assertThat(simulation.run(30 * SECOND, t -> CAPACITY * load).rejected())
+            .as("seed %d, load %s", seed, load)
+            .isZero();
+      }
+    }
   }
 }
