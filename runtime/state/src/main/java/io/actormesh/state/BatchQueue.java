@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +24,10 @@ final class BatchQueue<R> {
 
   private final Function<List<R>, CompletionStage<?>> statement;
   private final int maxRows;
-  private final Queue<Request<R>> queue = new ArrayDeque<>();
+
+  /** The requests by entity type. The types take turns, so a backlog delays only its own type. */
+  private final Map<String, Queue<Request<R>>> queue = new LinkedHashMap<>();
+
   private int permits;
 
   /**
@@ -43,10 +48,11 @@ final class BatchQueue<R> {
    * Enqueues the rows and returns a stage that completes when a statement has processed all of
    * them.
    */
-  CompletionStage<?> add(List<R> rows) {
+  CompletionStage<?> add(String persistenceId, List<R> rows) {
+    String type = persistenceId.substring(0, Math.max(0, persistenceId.indexOf('|')));
     Request<R> request = new Request<>(rows, new CompletableFuture<>());
     synchronized (queue) {
-      queue.add(request);
+      queue.computeIfAbsent(type, any -> new ArrayDeque<>()).add(request);
       if (permits == 0) {
         return request.done();
       }
@@ -79,12 +85,18 @@ final class BatchQueue<R> {
     List<Request<R>> batch = new ArrayList<>();
     synchronized (queue) {
       int rows = 0;
-      for (Request<R> next = queue.peek(); next != null; next = queue.peek()) {
-        rows += next.rows().size();
+      while (!queue.isEmpty()) {
+        String type = queue.keySet().iterator().next();
+        Queue<Request<R>> requests = requireNonNull(queue.get(type));
+        rows += requests.element().rows().size();
         if (rows > maxRows && !batch.isEmpty()) {
           break;
         }
-        batch.add(queue.remove());
+        batch.add(requests.remove());
+        queue.remove(type);
+        if (!requests.isEmpty()) {
+          queue.put(type, requests);
+        }
       }
       if (batch.isEmpty()) {
         permits++;

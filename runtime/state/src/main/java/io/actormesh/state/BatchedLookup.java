@@ -54,8 +54,11 @@ final class BatchedLookup<K, V> {
   }
 
   /** Returns the value of a key, as read by a query that starts after this method is called. */
-  CompletableFuture<V> get(K key) {
+  CompletableFuture<V> get(String persistenceId, K key) {
     Lookup<K, V> lookup = new Lookup<>(key, new CompletableFuture<>());
-    return queue.add(List.of(lookup)).thenCompose(done -> lookup.value()).toCompletableFuture();
+    return queue
+        .add(persistenceId, List.of(lookup))
+        .thenCompose(done -> lookup.value())
+        .toCompletableFuture();
   }
 }

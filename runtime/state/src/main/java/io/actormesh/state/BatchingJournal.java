@@ -175,7 +175,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   private <T> Future<T> write(String id, List<Insert> rows, T result) {
     CompletableFuture<?> stored =
         writes
-            .add(rows)
+            .add(id, rows)
             .thenRun(() -> listeners.onCommitted(id, rows, serialization))
             .toCompletableFuture();
     writesInFlight.put(id, stored);

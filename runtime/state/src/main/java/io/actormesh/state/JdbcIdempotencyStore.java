@@ -116,14 +116,14 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<Optional<Found>> find(KeyId id) {
-    return lookups.get(id);
+    return lookups.get(id.persistenceId(), id);
   }
 
   @Override
   public CompletionStage<Boolean> insert(KeyEntry entry, Duration retention) {
     // H2 reports a concurrent insert of the same key as a constraint violation.
     return inserts
-        .get(new NewEntry(entry, retention))
+        .get(entry.id().persistenceId(), new NewEntry(entry, retention))
         .exceptionallyCompose(
             failure ->
                 SqlErrors.violatesConstraint(requireNonNull(failure.getCause()))
@@ -133,7 +133,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<?> update(KeyEntry entry) {
-    return updates.get(entry);
+    return updates.get(entry.id().persistenceId(), entry);
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class PostgresJournal extends BatchingJournal {
     long start = id.startsWith(TopicProtocol.ID_PREFIX) ? Long.MAX_VALUE : from + 1;
     return PooledStatements.asScala(
         firstPages
-            .get(new Recovery(id, start))
+            .get(id, new Recovery(id, start))
             .thenApply(
                 firstPage -> {
                   // Cache the first page of events, because Pekko's next request will be to replay

@@ -64,7 +64,7 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
       return super.loadAsync(id, criteria);
     }
     // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
-    return PooledStatements.asScala(latest.get(id))
+    return PooledStatements.asScala(latest.get(id, id))
         .map(found -> OptionConverters.toScala(found.map(row -> row.read(serialization))), ec());
   }
 

@@ -32,12 +32,12 @@ class BatchQueueTest {
             },
             1,
             MAX_ROWS);
-    queue.add(List.of("first"));
+    queue.add("Cart|1", List.of("first"));
     return queue;
   }
 
   private static CompletableFuture<?> add(BatchQueue<String> queue, String... rows) {
-    return queue.add(List.of(rows)).toCompletableFuture();
+    return queue.add("Cart|1", List.of(rows)).toCompletableFuture();
   }
 
   private static CompletableFuture<?> succeeded() {
@@ -78,7 +78,7 @@ class BatchQueueTest {
             2,
             MAX_ROWS);
 
-    List.of("a", "b", "c").forEach(row -> queue.add(List.of(row)));
+    List.of("a", "b", "c").forEach(row -> queue.add("Cart|1", List.of(row)));
 
     assertThat(statements).containsExactly(List.of("a"), List.of("b"));
   }
