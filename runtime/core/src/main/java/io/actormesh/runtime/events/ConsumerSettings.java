@@ -16,6 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param timeout the time limit of one {@link EventProcessor#process} call
  * @param maxBatch the maximum number of stored events in one {@link EventBatch}
  * @param derivedTable the table of a view; see {@code ConsumerRegistration}
+ * @param slowSlots the number of slow deliveries that do not count against {@code concurrency}; 0
+ *     if the concurrency was set explicitly
  * @hidden
  */
 @ApiStatus.Internal
@@ -26,12 +28,14 @@ public record ConsumerSettings(
     int concurrency,
     Duration timeout,
     int maxBatch,
-    Optional<DerivedTable> derivedTable) {
+    Optional<DerivedTable> derivedTable,
+    int slowSlots) {
   /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
   private static final int DEFAULT_CONCURRENCY = 64;
   private static final int MAX_CONCURRENCY = 1024;
+  private static final int DEFAULT_SLOW_SLOTS = MAX_CONCURRENCY - DEFAULT_CONCURRENCY;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   public ConsumerSettings {
@@ -62,26 +66,40 @@ public record ConsumerSettings(
   /** Returns the default settings of a built-in consumer, whose name is not validated. */
   public static ConsumerSettings builtIn(String name, String service, boolean fromBeginning) {
     return new ConsumerSettings(
-        name, service, fromBeginning, DEFAULT_CONCURRENCY, DEFAULT_TIMEOUT, 1, Optional.empty());
+        name,
+        service,
+        fromBeginning,
+        DEFAULT_CONCURRENCY,
+        DEFAULT_TIMEOUT,
+        1,
+        Optional.empty(),
+        DEFAULT_SLOW_SLOTS);
   }
 
   public ConsumerSettings withConcurrency(int keys) {
     return new ConsumerSettings(
-        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable);
+        name, service, fromBeginning, keys, timeout, maxBatch, derivedTable, 0);
   }
 
   public ConsumerSettings withTimeout(Duration limit) {
     return new ConsumerSettings(
-        name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable);
+        name, service, fromBeginning, concurrency, limit, maxBatch, derivedTable, slowSlots);
   }
 
   public ConsumerSettings withMaxBatch(int events) {
     return new ConsumerSettings(
-        name, service, fromBeginning, concurrency, timeout, events, derivedTable);
+        name, service, fromBeginning, concurrency, timeout, events, derivedTable, slowSlots);
   }
 
   public ConsumerSettings withDerivedTable(DerivedTable table) {
     return new ConsumerSettings(
-        name, service, fromBeginning, concurrency, timeout, maxBatch, Optional.of(table));
+        name,
+        service,
+        fromBeginning,
+        concurrency,
+        timeout,
+        maxBatch,
+        Optional.of(table),
+        slowSlots);
   }
 }

@@ -53,8 +53,9 @@ public final class EventConsumer<E> {
   }
 
   /**
-   * Returns a copy that handles at most the given number of keys concurrently on each node. The
-   * default is 64.
+   * Returns a copy that handles at most the given number of keys concurrently on each node. By
+   * default, 64 keys are handled concurrently, and up to 960 deliveries that have taken more than
+   * 500 ms do not count.
    *
    * @throws IllegalArgumentException if the value is not between 1 and 1,024
    */

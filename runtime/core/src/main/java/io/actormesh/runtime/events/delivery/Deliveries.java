@@ -4,9 +4,11 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.KeyState.Step;
 import io.actormesh.runtime.state.StoredEvent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +17,9 @@ import java.util.function.Consumer;
  */
 final class Deliveries {
   private static final int MIN_PAGE = 16;
+
+  /** The age at which a delivery gives up its slot, so that it does not delay other keys. */
+  private static final long SLOW_AFTER = 500;
 
   private record InFlight(Task.Deliver task, long deadline) {}
 
@@ -26,6 +31,9 @@ final class Deliveries {
 
   /** The deliveries by ID. All have the same timeout, so the first one expires first. */
   private final Map<Long, InFlight> inFlight = new LinkedHashMap<>();
+
+  /** The IDs of the deliveries that have given up their slots. */
+  private final Set<Long> slow = new HashSet<>();
 
   private long lastId;
   private int reads;
@@ -43,7 +51,7 @@ final class Deliveries {
   }
 
   void startDeliveries(long now, Consumer<Task> tasks) {
-    while (inFlight.size() < settings.concurrency()) {
+    while (inFlight.size() - slow.size() < settings.concurrency()) {
       KeyState state = keys.take(Step.DELIVER);
       if (state == null) {
         return;
@@ -63,7 +71,7 @@ final class Deliveries {
   void startReads(Consumer<Task> tasks) {
     while (reads < DeliveryLimits.MAX_READS
         && keys.canRead()
-        && reads + keys.withReadEvents() < 2 * settings.concurrency()) {
+        && reads + keys.withReadEvents() < 2 * settings.concurrency() + slow.size()) {
       KeyState state = keys.take(Step.READ);
       if (state == null) {
         return;
@@ -75,7 +83,22 @@ final class Deliveries {
 
   /** Ends a delivery. Returns false if it has already ended, by a timeout or its completion. */
   boolean end(Task.Deliver task) {
+    slow.remove(task.id());
     return inFlight.remove(task.id()) != null;
+  }
+
+  /** Frees the slots of slow deliveries, oldest first. */
+  void releaseSlowSlots(long now) {
+    long latestDeadline = now - SLOW_AFTER + settings.timeout().toMillis();
+    for (InFlight each : inFlight.values()) {
+      if (each.deadline() > latestDeadline || slow.size() >= settings.slowSlots()) {
+        return;
+      }
+      // Retries that hang again may take only half of the slow slots.
+      if (slow.add(each.task().id()) && slow.size() <= settings.slowSlots() / 2) {
+        keys.setRetrying(keys.get(each.task().key()), false);
+      }
+    }
   }
 
   List<Task.Deliver> expired(long now) {

@@ -121,6 +121,7 @@ final class DeliveryScheduler {
       keys.advanceAll();
     }
     serial.onTick();
+    deliveries.releaseSlowSlots(now);
     return deliveries.expired(now);
   }
 
@@ -141,7 +142,7 @@ final class DeliveryScheduler {
       } else {
         deliveries.onDelivered(state, task);
         serial.requestAcknowledgement(state);
-        if (state.retrying) {
+        if (state.retrying || task.attempt() > 1) {
           backlog.onRetrySucceeded(millis.getAsLong());
         }
       }
