@@ -84,7 +84,7 @@ public class CallerLimitsBenchmark {
             .current();
     CallerQuotas quotas =
         new CallerQuotas("till", new QuotaNode("self", 0), () -> policy.throttle());
-    limits = new CallerLimits(policy::throttle, quotas, () -> 0);
+    limits = new CallerLimits(policy::throttle, quotas, () -> 0, holder -> {});
     Operation<Command> operation = CONTRACT.operations().get(0);
     OperationTarget<Command> target =
         new OperationTarget<>(

@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 /** Converts the warnings of individual nodes into findings. */
 final class NodeWarnings {
 
+  private static final String LIMITS = "limits: ";
+
   private NodeWarnings() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
@@ -13,14 +15,7 @@ final class NodeWarnings {
             node ->
                 node.reported().warnings().stream()
                     .filter(warning -> !isCertificateWarning(warning, node))
-                    .map(
-                        warning ->
-                            new MeshFinding(
-                                FindingCode.WARNING,
-                                Severity.WARNING,
-                                "node " + node.name(),
-                                warning,
-                                "See the node's log for details.")));
+                    .map(warning -> finding("node " + node.name(), warning)));
   }
 
   /**
@@ -30,5 +25,21 @@ final class NodeWarnings {
   private static boolean isCertificateWarning(String warning, NodeSnapshot node) {
     return node.reported().certificates().values().stream()
         .anyMatch(expiry -> warning.contains("expires at " + expiry));
+  }
+
+  private static MeshFinding finding(String node, String warning) {
+    return warning.startsWith(LIMITS)
+        ? new MeshFinding(
+            FindingCode.CAPACITY,
+            Severity.INFO,
+            node,
+            warning.substring(LIMITS.length()),
+            "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.")
+        : new MeshFinding(
+            FindingCode.WARNING,
+            Severity.WARNING,
+            node,
+            warning,
+            "See the node's log for details.");
   }
 }

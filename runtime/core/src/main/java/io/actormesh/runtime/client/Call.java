@@ -16,10 +16,13 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.limit.HttpResource;
 import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.Work;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
-public final class Call<C> implements LimitedCall, Work {
+public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @SuppressWarnings("rawtypes") // A class literal cannot have type arguments.
   private static final AtomicReferenceFieldUpdater<Call, Outcome> OUTCOME =
@@ -114,6 +117,9 @@ public final class Call<C> implements LimitedCall, Work {
   /** The idempotency key, or null if the call has none. It is set before the call starts. */
   public @Nullable CallIdempotency idempotency;
 
+  /** The share of {@code throttle.caller-in-flight}, or null until the call is admitted. */
+  public @Nullable Share permit;
+
   /** The estimated heap size of the message in bytes, or 0 if it is unknown. */
   int messageBytes;
 
@@ -180,6 +186,24 @@ public final class Call<C> implements LimitedCall, Work {
     this.service = settings.service();
     this.policy = settings.policy();
     this.completionListener = completionListener;
+  }
+
+  @Override
+  public Object serviceHolder() {
+    return target.key().service();
+  }
+
+  @Override
+  public Object operationHolder() {
+    return external == null
+        ? operation()
+        : HttpResource.of(operation(), external.request().http().target());
+  }
+
+  @Override
+  public Object keyOrCaller() {
+    Object entity = resolveEntityKey();
+    return entity == null ? Integer.valueOf(flow()) : entity.toString();
   }
 
   public boolean isCompleted() {

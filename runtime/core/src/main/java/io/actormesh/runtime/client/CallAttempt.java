@@ -156,6 +156,11 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
+  public Object keyOrCaller() {
+    return call.keyOrCaller();
+  }
+
+  @Override
   public int instance() {
     return endpoint.id().instance();
   }

@@ -32,6 +32,7 @@ import io.actormesh.runtime.telemetry.CallerLimitsSnapshot;
 import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
 import io.actormesh.runtime.telemetry.MirrorSnapshot;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
+import io.actormesh.throttle.share.LimitHolder;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -288,18 +290,21 @@ public final class Clients implements AutoCloseable {
   private ServiceBulkhead newBulkhead(String service) {
     PublishedPolicy policy = environment.routing().policies().of(service);
     Supplier<Throttle> throttle = () -> policy.current().throttle();
+    Consumer<LimitHolder> holders = environment.observation().metrics().limitHolders()::record;
     return new ServiceBulkhead(
         new CallerLimits(
             throttle,
             new CallerQuotas(service, environment.routing().quotas(), throttle),
-            environment.node().ticker()),
+            environment.node().ticker(),
+            holders),
         new RetryBudget(environment.node().ticker().nowNanos()),
         new WaitingCalls(
             environment.routing().routes().apply(service),
             new RelocationWait(() -> throttle.get().movingCalls()),
             new ReadinessWait(throttle),
             environment.node().ticker(),
-            environment.node().timer()));
+            environment.node().timer(),
+            holders));
   }
 
   private <C> OperationTarget<C> newTarget(

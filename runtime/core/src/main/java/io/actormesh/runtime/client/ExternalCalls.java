@@ -17,8 +17,10 @@ import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.RemoteAdmissionLevel;
+import io.actormesh.throttle.share.LimitHolder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -62,11 +64,13 @@ public final class ExternalCalls {
     Supplier<ServicePolicy.Throttle> throttle = () -> destination.policy().current().throttle();
     CallerQuotas quotas = new CallerQuotas(service(), environment.routing().quotas(), throttle);
     DiscoveryWait wait = new DiscoveryWait(destination.discovery(), throttle);
+    Consumer<LimitHolder> holders = environment.observation().metrics().limitHolders()::record;
     this.bulkhead =
         new ServiceBulkhead(
-            CallerLimits.ofExternal(throttle, quotas, node.ticker(), node.random()),
+            CallerLimits.ofExternal(throttle, quotas, node.ticker(), holders, node.random()),
             new RetryBudget(node.ticker().nowNanos()),
-            new WaitingCalls(destination.route(), wait, wait, node.ticker(), node.timer()));
+            new WaitingCalls(
+                destination.route(), wait, wait, node.ticker(), node.timer(), holders));
   }
 
   public String service() {

@@ -35,7 +35,9 @@ final class ExternalKeys {
     checkEndpoints(service, isDefault);
     checkInteger(service, isDefault, "port", 0, 65_535);
     checkInteger(service, isDefault, "max-attempts", 1, 10);
-    checkInteger(service, isDefault, "max-in-flight", 1, 1_000_000);
+    if (shouldValidate(service, isDefault, "max-in-flight")) {
+      var unused = service.integerOrAuto("max-in-flight", 1_000_000, 1);
+    }
     if (shouldValidate(service, isDefault, "max-reply")) {
       service.bytes("max-reply", 1024, GIB);
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -12,7 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
  *     *} matches any suffix
  * @param unknownOutcome the services for which the ingress responds with status 520, which clients
  *     do not retry, if a non-idempotent call fails after it may have started
- * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection
+ * @param maxConcurrentStreams the maximum number of concurrent streams on an HTTP/2 connection, or
+ *     0 for {@code auto}
  * @hidden
  */
 @ApiStatus.Internal
@@ -52,6 +54,6 @@ public record HttpOptions(
         !prod,
         ingress.stringList("ignored-query-parameters", PARAMETER),
         ingress.choice("unknown-outcome-status", UnknownOutcomeScope.class),
-        ingress.integer("max-concurrent-streams", 1, 100_000));
+        ingress.integerOrAuto("max-concurrent-streams", 100_000, DefaultLimits.AUTO));
   }
 }

@@ -282,7 +282,8 @@ public record NodeSettings(
    * @param acceptPriority whether clients may choose the priority of their calls
    * @param baggage the lowercase names of the request headers that are propagated with calls
    * @param http2 whether HTTP/2 is enabled in addition to HTTP/1.1
-   * @param maxInFlight the maximum number of concurrent requests; further requests get status 503
+   * @param maxInFlight the maximum number of concurrent requests, or 0 for {@code auto}; further
+   *     requests get status 503
    * @param maxConnections the maximum number of open connections; at the limit, the longest-idle
    *     connections are closed to admit new ones
    * @param minReadRate the minimum rate at which a client must read a response, in bytes per second
@@ -375,7 +376,8 @@ public record NodeSettings(
   /**
    * The settings of streaming operations at the ingress.
    *
-   * @param maxOpen the maximum number of concurrent streams; further requests get status 503
+   * @param maxOpen the maximum number of concurrent streams, or 0 for {@code auto}; further
+   *     requests get status 503
    * @param heartbeat how long a stream may be idle before a heartbeat is sent
    * @param retry the reconnection delay that is sent to clients of server-sent events
    * @param maxElement the maximum size of an element that a client sends, in bytes

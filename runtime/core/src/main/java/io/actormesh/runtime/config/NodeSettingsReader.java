@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -218,8 +219,8 @@ final class NodeSettingsReader {
         link.isBlank("dead-after")
             ? Optional.empty()
             : Optional.of(link.duration("dead-after", millis(100), seconds(600))),
-        link.integer("credit.calls", 1, 1_000_000),
-        link.bytes("credit.bytes", 64 * KIB, 4096 * MIB),
+        link.integerOrAuto("credit.calls", 1_000_000, DefaultLimits.JVM.creditCalls()),
+        link.bytesOrAuto("credit.bytes", 64 * KIB, 4096 * MIB, DefaultLimits.JVM.callBytes()),
         (int) link.bytes("write-buffer.low", 1 * KIB, 256 * MIB),
         (int) link.bytes("write-buffer.high", 1 * KIB, 256 * MIB),
         link.bytes("max-unsent-replies", 64 * KIB, 4096 * MIB),
@@ -228,7 +229,7 @@ final class NodeSettingsReader {
             link.integer("stream.window-elements", 1, 65_536),
             (int) link.bytes("stream.window-bytes", 1 * KIB, 1024 * MIB),
             link.duration("stream.subscribe-timeout", millis(10), seconds(3600)),
-            link.integer("stream.max-open", 1, 1_000_000)));
+            link.integerOrAuto("stream.max-open", 1_000_000, DefaultLimits.JVM.calls())));
   }
 
   private static Set<String> baggage(StrictConfig ingress) {
@@ -252,7 +253,7 @@ final class NodeSettingsReader {
         ingress.flag("accept-priority"),
         baggage(ingress),
         ingress.flag("http2"),
-        ingress.integer("max-in-flight", 1, 1_000_000),
+        ingress.integerOrAuto("max-in-flight", 1_000_000, DefaultLimits.AUTO),
         ingress.integer("max-connections", 1, 1_000_000),
         ingress.bytes("min-read-rate", 1 * KIB, 1024 * MIB),
         ingress.isBlank("request-timeout")
@@ -278,7 +279,7 @@ final class NodeSettingsReader {
 
   private static NodeSettings.IngressStream ingressStream(StrictConfig stream) {
     return new NodeSettings.IngressStream(
-        stream.integer("max-open", 1, 1_000_000),
+        stream.integerOrAuto("max-open", 1_000_000, DefaultLimits.AUTO),
         stream.duration("heartbeat", millis(100), seconds(600)),
         stream.duration("retry", millis(1), seconds(3600)),
         (int) stream.bytes("max-element", 1 * KIB, 64 * MIB),

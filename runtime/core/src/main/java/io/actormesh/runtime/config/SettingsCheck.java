@@ -3,6 +3,7 @@ package io.actormesh.runtime.config;
 import static java.util.Map.Entry.comparingByValue;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,13 +181,17 @@ public final class SettingsCheck {
 
   private void checkConnectionLimit() {
     NodeSettings.Ingress ingress = settings.ingress();
-    if (ingress.port().isPresent() && ingress.maxConnections() < ingress.maxInFlight()) {
+    int maxInFlight =
+        ingress.maxInFlight() == DefaultLimits.AUTO
+            ? DefaultLimits.MIN_CALLS
+            : ingress.maxInFlight();
+    if (ingress.port().isPresent() && ingress.maxConnections() < maxInFlight) {
       warn(
           "actormesh.ingress.max-connections",
           "max-connections ("
               + ingress.maxConnections()
               + ") is less than max-in-flight ("
-              + ingress.maxInFlight()
+              + maxInFlight
               + "), so connections are closed before the request limit is reached",
           "Set it well above max-in-flight");
     }

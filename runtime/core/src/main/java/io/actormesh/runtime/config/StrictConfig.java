@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -151,6 +152,26 @@ public final class StrictConfig {
   /** Reads an integer from {@code min} to {@code max}, inclusive. */
   public int integer(String key, int min, int max) {
     return Math.toIntExact(read(key, value -> ParseResult.integer(value, min, max), (long) min));
+  }
+
+  /** Reads an integer from 1 to {@code max}, or returns {@code auto} for the value {@code auto}. */
+  public int integerOrAuto(String key, int max, int auto) {
+    return readAuto(key) ? auto : integer(key, 1, max);
+  }
+
+  /** Reads a size in bytes, or returns {@code auto} for the value {@code auto}. */
+  public long bytesOrAuto(String key, long min, long max, long auto) {
+    return readAuto(key) ? auto : bytes(key, min, max);
+  }
+
+  private boolean readAuto(String key) {
+    section.declare(key);
+    ConfigValue value = section.value(key);
+    boolean auto = value != null && Objects.equals(value.unwrapped(), "auto");
+    if (auto) {
+      section.recordParsed(key, "auto");
+    }
+    return auto;
   }
 
   /** Reads a ratio from 0 to 1. */

@@ -3,6 +3,7 @@ package io.actormesh.runtime.external;
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,9 @@ public record ExternalSettings(
         config.getDuration("connect-timeout"),
         config.getDuration("deadline"),
         config.getInt("max-attempts"),
-        config.getInt("max-in-flight"),
+        config.getString("max-in-flight").equals("auto")
+            ? DefaultLimits.JVM.externalCalls()
+            : config.getInt("max-in-flight"),
         config.getBytes("max-reply"),
         nonEmpty(config, "server-name"),
         config.getString("health-check"),

@@ -148,7 +148,11 @@ public final class Host implements InboundHandler, AutoCloseable {
             new OverloadPropagation(),
             access,
             tracing,
-            new MemoryBudget("hosted-calls", ResourceLimits.ofJvm().hostedCalls()));
+            new MemoryBudget(
+                "hosted-calls",
+                ResourceLimits.ofJvm().hostedCalls(),
+                ticker,
+                observer::onLimitHeld));
     this.spawner = new ServiceSpawner(environment, keyExecutor);
   }
 

@@ -8,6 +8,7 @@ import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.host.instance.HangDetector;
 import io.actormesh.runtime.host.instance.LateCallDetector;
 import io.actormesh.runtime.host.reply.ReplySender;
 import io.actormesh.runtime.link.InboundCall;
@@ -41,6 +42,7 @@ public final class OperationBinding<C> {
   private final @Nullable Function<Object, @Nullable Object[]> localFields;
   private final UnaryOperator<Source<Object, NotUsed>> localElements;
   private final LateCallDetector lateCallDetector = new LateCallDetector();
+  private final HangDetector hangDetector = new HangDetector();
 
   OperationBinding(
       Operation<C> operation,
@@ -83,6 +85,10 @@ public final class OperationBinding<C> {
   /** Returns the detector for queued calls that can no longer meet their deadline. */
   public LateCallDetector lateCallDetector() {
     return lateCallDetector;
+  }
+
+  public HangDetector hangDetector() {
+    return hangDetector;
   }
 
   OperationAccess access() {

@@ -8,7 +8,9 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.PersistenceStats;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +135,16 @@ public final class ServiceContext {
 
   public PersistenceStats persistence() {
     return persistence;
+  }
+
+  /** Creates a limit that follows a {@code throttle} setting of this service. */
+  public SharedLimit newLimit(
+      String setting, ToLongFunction<ServicePolicy.Throttle> value, long defaultValue) {
+    return new SharedLimit(
+        setting,
+        () -> value.applyAsLong(policy().throttle()),
+        limit -> limit == defaultValue,
+        host.observer()::onLimitHeld);
   }
 
   public ExceptionLog exceptions() {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.link;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.SilenceDetector.Liveness;
@@ -46,6 +48,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private final StreamTable streams;
   private final ReplyReassembly replyAssembler;
   private final ConnectionCredits credits = new ConnectionCredits();
+  private @Nullable ConnectionShares shares;
   private @Nullable SilenceDetector silenceDetector;
   private int maxPayloadBytes;
   private PeerIdentity identity = PeerIdentity.UNPROVEN;
@@ -117,6 +120,18 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     return table.wasIssued(id) && (call == null || (asWriter && call.argument() != null));
   }
 
+  /** Returns the shares of the peer's credits. Valid once {@link #isOpen} returns true. */
+  ConnectionShares shares() {
+    return requireNonNull(shares);
+  }
+
+  @Override
+  public void onStreamClosed(long id) {
+    if (table.get(id) == null && !streams.contains(id)) {
+      shares().releaseStreams(id);
+    }
+  }
+
   int inFlight() {
     return table.size();
   }
@@ -140,10 +155,20 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
    * Writes a call whose deadline has not passed. The frames are flushed by the next {@link #flush}.
    */
   void write(OutboundCall call, long nowNanos) {
+    Refusal tooManyStreams = shares().checkStreams(call, nowNanos);
+    if (tooManyStreams != null) {
+      shares().release(call);
+      resources.wheel().remove(call);
+      CallCompletion.refused(call, tooManyStreams, LoadReport.NONE);
+      return;
+    }
     ByteBuf payload = call.payload;
     call.payload = null;
     call.connection = this;
     table.add(call);
+    if (call.hasStreams()) {
+      shares().acquireStreams(call);
+    }
     credits.spend(call.payloadBytes);
     int operation = definitions.operation(call.key(), outbox, writer);
     int caller = definitions.caller(call.caller(), outbox, writer);
@@ -318,6 +343,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     identity = context.identity(channel);
     writer.setVersion(welcome.version());
+    shares = new ConnectionShares(welcome, context);
     credits.init(welcome.calls(), welcome.bytes());
     maxPayloadBytes = Math.min(maxPayloadBytes, welcome.maxPayloadBytes());
     silenceDetector =
@@ -343,8 +369,8 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     call.recordServerTimes(queued, served);
     if ((flags & FrameType.STREAM) != 0) {
-      remove(call);
       StreamReader elements = streams.openReader(call.linkId);
+      remove(call);
       CallCompletion.repliedWithStream(call, elements, load);
       streams.expectSubscriber(elements);
     } else if ((flags & FrameType.MORE) != 0) {
@@ -559,6 +585,10 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
 
   private void remove(OutboundCall call) {
     table.remove(call);
+    shares().release(call);
+    if (call.hasStreams()) {
+      onStreamClosed(call.linkId);
+    }
     resources.wheel().remove(call);
   }
 }

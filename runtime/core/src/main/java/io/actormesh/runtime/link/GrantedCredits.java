@@ -8,7 +8,8 @@ import io.netty.buffer.ByteBuf;
 /**
  * The flow control credits that a server has granted to a caller. Each completed call releases its
  * credits. Released credits are granted to the caller again in a batch once they amount to a
- * quarter of the window. Confined to the event loop.
+ * quarter of the window that is not in flight, so that calls that hang cannot hold back the credits
+ * of others. Confined to the event loop.
  */
 final class GrantedCredits {
 
@@ -60,7 +61,8 @@ final class GrantedCredits {
   /** Returns whether enough credits have been released to send a CREDIT frame. */
   boolean isUpdateDue() {
     return returnedCalls > 0
-        && (returnedCalls * 4L >= windowCalls || returnedBytes * 4 >= windowBytes);
+        && (returnedCalls * 4L >= windowCalls - inFlightCalls
+            || returnedBytes * 4 >= windowBytes - inFlightBytes);
   }
 
   /** Writes a CREDIT frame that grants the released credits to the caller. */

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.throttle.share.SharedLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.internal.PlatformDependent;
 import java.util.ArrayDeque;
@@ -37,6 +39,7 @@ final class LinkLane implements OutboundCallOwner {
   private final Runnable drain = this::drain;
   private final Runnable wakeIfNeeded = this::wakeIfNeeded;
   private final ArrayDeque<OutboundCall> waiting = new ArrayDeque<>();
+  private final HeldCalls held;
   private final Set<CallerConnection> retiring = new HashSet<>();
   private @Nullable CallerConnection current;
   private volatile LinkState state = LinkState.CONNECTING;
@@ -49,6 +52,7 @@ final class LinkLane implements OutboundCallOwner {
     this.link = link;
     this.context = context;
     this.resources = resources;
+    this.held = new HeldCalls(context.limits(), this::rejectOverShare);
     this.dialer = new ConnectionDialer(this, context, resources);
     // The capacity covers the maximum number of waiting calls plus one recall for each call.
     this.inbox =
@@ -279,7 +283,11 @@ final class LinkLane implements OutboundCallOwner {
           call,
           LinkFailure.DEADLINE,
           false,
-          "Timed out waiting to send the call to " + describePeer());
+          "Timed out waiting to send the call to "
+              + describePeer()
+              + (current == null || held.isEmpty()
+                  ? ""
+                  : current.shares().lastExceeded().reportRejection(context.ticker().nowNanos())));
     } else {
       connection.expire(call);
     }
@@ -290,6 +298,9 @@ final class LinkLane implements OutboundCallOwner {
     CallerConnection connection = current;
     if (connection == null) {
       return;
+    }
+    if (!held.isEmpty()) {
+      writeHeld(connection, context.ticker().nowNanos());
     }
     if (!waiting.isEmpty()) {
       writeWaiting(connection, context.ticker().nowNanos());
@@ -331,12 +342,34 @@ final class LinkLane implements OutboundCallOwner {
       String reason = describePeer() + " " + peer.hostingDeniedMessage(call.key().service()) + ".";
       CallCompletion.refused(
           call, Refusal.of(RefusalReason.UNKNOWN_SERVICE, reason), LoadReport.NONE);
-    } else {
+    } else if (held.admit(call, connection.shares(), now)) {
+      connection.write(call, now);
+    } else if (!call.completed) {
+      resources.wheel().add(call, call.deadlineNanos());
+    }
+  }
+
+  private void writeHeld(CallerConnection connection, long now) {
+    OutboundCall call;
+    while (connection.isReady() && (call = held.poll(connection.shares(), now)) != null) {
       connection.write(call, now);
     }
   }
 
+  private void rejectOverShare(OutboundCall call, SharedLimit limit) {
+    resources.wheel().remove(call);
+    call.limit = new LimitReached(limit.name(), limit.limit(), false);
+    CallCompletion.failed(
+        call,
+        LinkFailure.NO_CREDIT,
+        false,
+        "The call exceeds its share of the credit of "
+            + describePeer()
+            + limit.reportRejection(context.ticker().nowNanos()));
+  }
+
   private void failWaiting(LinkFailure failure, String reason) {
+    held.returnTo(waiting);
     OutboundCall call = waiting.poll();
     while (call != null) {
       resources.wheel().remove(call);
@@ -358,6 +391,7 @@ final class LinkLane implements OutboundCallOwner {
   /** Switches to a new connection whose handshake has succeeded. */
   void onOpen(CallerConnection connection) {
     dialer.onHandshakeSucceeded();
+    held.returnTo(waiting);
     CallerConnection previous = current;
     current = connection;
     renewalWarning = null;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.throttle.share.LimitHolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,4 +65,7 @@ public interface LinkObserver {
 
   /** Called when the link discards a frame or the result of a call. */
   default void onDropped(Drop drop) {}
+
+  /** Called with the largest holder of a limit that has rejected a call. */
+  default void onLimitHeld(LimitHolder holder) {}
 }

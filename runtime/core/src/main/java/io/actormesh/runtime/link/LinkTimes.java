@@ -80,6 +80,20 @@ public record LinkTimes(
         connectTimeout, pingInterval, silent, stalled, dead, callerDeadAfter, backoff, maxBackoff);
   }
 
+  /** Returns a copy whose connections outlast twice the pause that the cluster accepts. */
+  public LinkTimes tolerating(Duration acceptablePause) {
+    Duration wait = Collections.min(List.of(acceptablePause.multipliedBy(2), DAY));
+    return new LinkTimes(
+        connectTimeout,
+        pingInterval,
+        silentAfter,
+        stalledAfter,
+        Collections.max(List.of(wait, deadAfter)),
+        Collections.max(List.of(wait, callerDeadAfter)),
+        backoff,
+        maxBackoff);
+  }
+
   /** Returns a copy with the given connect timeout. */
   public LinkTimes withConnectTimeout(Duration timeout) {
     return new LinkTimes(

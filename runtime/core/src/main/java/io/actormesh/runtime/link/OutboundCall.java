@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.stream.RejectedStream;
+import io.actormesh.throttle.share.Claimant;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * #onFailed}, exactly once. These callbacks run on the link's thread and must not block. A remote
  * link never invokes them from within {@link Link#send}.
  */
-public abstract class OutboundCall extends OutboundSlot {
+public abstract class OutboundCall extends OutboundSlot implements Claimant {
 
   /** The instance number that lets the serving node choose any instance of the service. */
   public static final int ANY_INSTANCE = -1;
@@ -45,6 +46,21 @@ public abstract class OutboundCall extends OutboundSlot {
   public abstract int attempt();
 
   public abstract Priority priority();
+
+  @Override
+  public final Object serviceHolder() {
+    return key().service();
+  }
+
+  @Override
+  public final Object operationHolder() {
+    return key().operation();
+  }
+
+  @Override
+  public Object keyOrCaller() {
+    return caller().hashCode();
+  }
 
   /** Returns the name of the calling service or node. */
   public abstract String caller();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.Reassembly;
+import io.actormesh.throttle.share.Share;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,10 @@ abstract class OutboundSlot {
   @Nullable ByteBuf payload;
 
   int payloadBytes;
+
+  // These are the shares of the connection's credits, which are null unless the call is in flight.
+  @Nullable Share callShare;
+  @Nullable Share byteShare;
 
   /** The chunks of the reply received so far, or null. */
   @Nullable Reassembly reply;

@@ -1,8 +1,14 @@
 package io.actormesh.runtime.memory;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.LimitHolder;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A memory budget for requests and calls, which reserve memory in advance and are rejected if it is
@@ -38,11 +44,14 @@ public final class MemoryBudget {
 
   private final String name;
   private final long limit;
-  private final AtomicLong used = new AtomicLong();
+  private final SharedLimit shares;
+  private final Ticker ticker;
   private final LongAccumulator peak = new LongAccumulator(Math::max, 0);
   private final LongAdder rejections = new LongAdder();
 
-  public MemoryBudget(String name, long limit) {
+  public MemoryBudget(String name, long limit, Ticker ticker, Consumer<LimitHolder> listener) {
+    this.shares = new SharedLimit("memory." + name, limit, true, listener);
+    this.ticker = ticker;
     this.name = name;
     this.limit = limit;
   }
@@ -56,31 +65,31 @@ public final class MemoryBudget {
   }
 
   /**
-   * Reserves bytes if total usage stays within the given ceiling, and returns whether they were
-   * reserved.
+   * Reserves bytes if the claimant's share of the given ceiling allows it.
    *
    * @param held the number of bytes that the same request has already reserved
+   * @return the share with which to release the bytes, or null if they were not reserved
    */
-  public boolean tryReserve(long bytes, long held, Ceiling ceiling) {
+  public @Nullable Share tryReserve(Claimant claimant, long bytes, long held, Ceiling ceiling) {
     long eighth = limit / 8;
-    while (true) {
-      long before = used.get();
-      if (before + bytes > eighth * ceiling.eighths && before - held > eighth) {
-        rejections.increment();
-        return false;
-      }
-      if (used.compareAndSet(before, before + bytes)) {
-        peak.accumulate(before + bytes);
-        return true;
-      }
+    Share share = shares.tryAcquire(claimant, bytes, eighth * ceiling.eighths, 0);
+    if (share == null) {
+      share = shares.tryAcquireOversized(claimant, bytes, eighth + held);
     }
+    if (share == null) {
+      rejections.increment();
+    } else {
+      peak.accumulate(shares.used());
+    }
+    return share;
   }
 
-  public void release(long bytes) {
-    used.addAndGet(-bytes);
+  /** Returns a clause that names the largest holder; see {@link SharedLimit#reportRejection}. */
+  public String reportRejection() {
+    return shares.reportRejection(ticker.nowNanos());
   }
 
   public MemoryUsage usage() {
-    return new MemoryUsage(name, limit, used.get(), peak.get(), rejections.sum());
+    return new MemoryUsage(name, limit, shares.used(), peak.get(), rejections.sum());
   }
 }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.StrictConfig;
 import io.actormesh.runtime.config.UnitFormat;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.EffectivePolicy.Level;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -28,6 +29,8 @@ final class PolicyCheck {
     checkOrder(section, own, merged, EjectionKeys.BASE_TIME, EjectionKeys.MAX_TIME);
     if (setsEither(own, PolicyKeys.MAX_PAYLOAD, ThrottleKeys.QUEUE_BYTES)
         && section.isValid(PolicyKeys.MAX_PAYLOAD.path(), ThrottleKeys.QUEUE_BYTES.path())
+        // The default differs between nodes, and an empty queue accepts a call of any size.
+        && merged.get(ThrottleKeys.QUEUE_BYTES) != DefaultLimits.JVM.callBytes()
         && merged.get(ThrottleKeys.QUEUE_BYTES) < merged.get(PolicyKeys.MAX_PAYLOAD)) {
       section.rejectEither(
           pathOfFirstSet(own, ThrottleKeys.QUEUE_BYTES, PolicyKeys.MAX_PAYLOAD),

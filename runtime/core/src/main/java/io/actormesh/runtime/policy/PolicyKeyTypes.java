@@ -30,6 +30,15 @@ final class PolicyKeyTypes {
         path, (section, key) -> section.integer(key, min, max), getter, number -> number);
   }
 
+  /** Creates a setting for a number of calls, whose value {@code auto} depends on the node. */
+  static <P> PolicyKey<P, Integer> calls(String path, Function<P, Integer> getter, int auto) {
+    return new PolicyKey<>(
+        path,
+        (section, key) -> section.integerOrAuto(key, MAX_CALLS, auto),
+        getter,
+        number -> number);
+  }
+
   static <P> PolicyKey<P, Long> size(String path, Function<P, Long> getter, long max) {
     return size(path, getter, KIB, max);
   }

@@ -8,6 +8,8 @@ import static io.actormesh.runtime.policy.PolicyKeyTypes.size;
 import static io.actormesh.runtime.policy.PolicyKeyTypes.time;
 
 import io.actormesh.runtime.config.StrictConfig;
+import io.actormesh.runtime.config.UnitFormat;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import java.time.Duration;
@@ -19,17 +21,32 @@ import java.util.List;
 final class ThrottleKeys {
 
   static final PolicyKey<ServicePolicy, Integer> CALLER_IN_FLIGHT =
-      number("throttle.caller-in-flight", p -> p.throttle().callerInFlight(), MAX_CALLS);
+      PolicyKeyTypes.calls(
+          "throttle.caller-in-flight",
+          p -> p.throttle().callerInFlight(),
+          DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, Integer> INSTANCE_IN_FLIGHT =
-      number("throttle.instance-in-flight", p -> p.throttle().instanceInFlight(), MAX_CALLS);
+      PolicyKeyTypes.calls(
+          "throttle.instance-in-flight",
+          p -> p.throttle().instanceInFlight(),
+          DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, Integer> QUEUE =
-      number("throttle.queue", p -> p.throttle().queue(), MAX_CALLS);
+      PolicyKeyTypes.calls("throttle.queue", p -> p.throttle().queue(), DefaultLimits.JVM.calls());
   static final PolicyKey<ServicePolicy, Long> QUEUE_BYTES =
-      size("throttle.queue-bytes", p -> p.throttle().queueBytes(), 4096 * MIB);
+      new PolicyKey<>(
+          "throttle.queue-bytes",
+          (section, key) ->
+              section.bytesOrAuto(
+                  key, PolicyKeyTypes.KIB, 4096 * MIB, DefaultLimits.JVM.callBytes()),
+          p -> p.throttle().queueBytes(),
+          UnitFormat::formatBytes);
   static final PolicyKey<ServicePolicy, Integer> INSTANCE_STREAMS =
       number("throttle.instance-streams", p -> p.throttle().instanceStreams(), MAX_CALLS);
   static final PolicyKey<ServicePolicy, Integer> MOVING_CALLS =
-      number("throttle.moving-calls", p -> p.throttle().movingCalls(), MAX_CALLS);
+      PolicyKeyTypes.calls(
+          "throttle.moving-calls",
+          p -> p.throttle().movingCalls(),
+          DefaultLimits.JVM.movingCalls());
 
   static final PolicyKey<ServicePolicy, Integer> CALLER_PENDING =
       number("throttle.caller-pending", p -> p.throttle().callerPending(), MAX_CALLS);

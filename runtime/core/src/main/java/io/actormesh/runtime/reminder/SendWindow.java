@@ -21,8 +21,8 @@ final class SendWindow {
   }
 
   /**
-   * The number of slots per lane. Both lanes together use half of the default {@code
-   * throttle.instance-in-flight}, which leaves the other half for other calls.
+   * The number of slots per lane. Both lanes together stay far below the default {@code
+   * throttle.instance-in-flight}.
    */
   static final int LANE_SIZE = 128;
 

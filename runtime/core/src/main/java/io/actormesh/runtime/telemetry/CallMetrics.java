@@ -39,6 +39,7 @@ public final class CallMetrics {
   private static final int MAX_ROUTES = 500;
 
   private final Ticker ticker;
+  private final LimitHolders limitHolders;
   private final TelemetrySettings settings;
   private final BoundedCounters<EdgeId, EdgeStats> edges;
   private final BoundedCounters<EdgeId, EdgeStats> overflowEdges;
@@ -65,6 +66,7 @@ public final class CallMetrics {
   /** Creates a registry in which all counters are zero. */
   public CallMetrics(Ticker ticker, TelemetrySettings settings) {
     this.ticker = ticker;
+    this.limitHolders = new LimitHolders(ticker);
     this.settings = settings;
     int limit = settings.maxEdges();
     edges = new BoundedCounters<>(limit, id -> new EdgeStats(id, ticker));
@@ -332,5 +334,9 @@ public final class CallMetrics {
   /** Returns the current usage of each memory budget. */
   public List<MemoryUsage> memoryBudgets() {
     return memoryBudgets.stream().map(Supplier::get).toList();
+  }
+
+  public LimitHolders limitHolders() {
+    return limitHolders;
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.telemetry;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.throttle.share.LimitHolder;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link HostObserver} that records the events of the host in {@link CallMetrics}. */
@@ -23,6 +24,11 @@ public final class HostMetrics implements HostObserver {
   @Override
   public void onRejected(String service, RefusalReason reason) {
     metrics.hostRejected(reason.name());
+  }
+
+  @Override
+  public void onLimitHeld(LimitHolder holder) {
+    metrics.limitHolders().record(holder);
   }
 
   private record Instance(HostStats stats) implements InstanceObserver {

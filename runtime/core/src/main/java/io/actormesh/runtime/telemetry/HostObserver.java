@@ -3,6 +3,7 @@ package io.actormesh.runtime.telemetry;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.throttle.share.LimitHolder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,4 +93,7 @@ public interface HostObserver {
     InstanceObserver noop = new InstanceObserver() {};
     return (service, instance) -> noop;
   }
+
+  /** Called with the largest holder of a limit that has rejected a call. */
+  default void onLimitHeld(LimitHolder holder) {}
 }

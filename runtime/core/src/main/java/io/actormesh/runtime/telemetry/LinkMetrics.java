@@ -5,6 +5,7 @@ import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.LinkStateListener;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.throttle.share.LimitHolder;
 import org.jspecify.annotations.Nullable;
 
 /** A listener that records the traffic and state changes of links in {@link CallMetrics}. */
@@ -76,5 +77,10 @@ public final class LinkMetrics implements LinkObserver, LinkStateListener {
   @Override
   public void onDropped(Drop drop) {
     traffic.dropped(drop.name());
+  }
+
+  @Override
+  public void onLimitHeld(LimitHolder holder) {
+    metrics.limitHolders().record(holder);
   }
 }

@@ -1,12 +1,11 @@
 package io.actormesh.runtime.view;
 
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.ViewTable;
-import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.FixedLimit;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class ViewReads {
   /**
    * The limit applies separately to reads that await a key, so that they cannot crowd out others.
    */
-  private static final int MAX_IN_FLIGHT = 1024;
+  private static final int MAX_IN_FLIGHT = DefaultLimits.MIN_CALLS;
 
   /** The time limit of a read, in addition to the time for which it may await a key. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -40,10 +39,10 @@ final class ViewReads {
 
   private final LocalViews.Environment environment;
   private final Executor threads;
-  private final ConcurrencyLimiter plainReads =
-      new ConcurrencyLimiter("view-reads", new FixedLimit(MAX_IN_FLIGHT));
-  private final ConcurrencyLimiter awaitingReads =
-      new ConcurrencyLimiter("view-waits", new FixedLimit(MAX_IN_FLIGHT));
+  private final SharedLimit plainReads =
+      new SharedLimit("view-reads", MAX_IN_FLIGHT, true, holder -> {});
+  private final SharedLimit awaitingReads =
+      new SharedLimit("view-waits", MAX_IN_FLIGHT, true, holder -> {});
   private volatile long nextLogNanos;
 
   ViewReads(LocalViews.Environment environment, Executor threads) {
@@ -60,16 +59,19 @@ final class ViewReads {
    */
   <T> CompletionStage<T> run(
       ViewTable table, Duration maxWait, Function<Duration, Optional<T>> attempt) {
-    ConcurrencyLimiter limiter = maxWait.isZero() ? plainReads : awaitingReads;
-    if (limiter.tryAcquire(Work.ONE, 0) instanceof Refused) {
+    SharedLimit limit = maxWait.isZero() ? plainReads : awaitingReads;
+    long now = environment.ticker().nowNanos();
+    Share share = limit.tryAcquire(Claimant.of(table.toString(), "", null), 1, now);
+    if (share == null) {
       return CompletableFuture.failedFuture(
           ViewFailures.unavailable(
               String.format(
                   Locale.ROOT,
-                  "The query of %s was rejected, because %s queries are in flight on this node."
+                  "The query of %s was rejected, because %s queries are in flight on this node%s."
                       + " Reduce the query rate, or raise actormesh.state.connections",
                   table,
-                  MAX_IN_FLIGHT)));
+                  limit.used(),
+                  limit.reportRejection(now))));
     }
     CompletableFuture<T> outcome = new CompletableFuture<>();
     CompletableFuture<T> result = new CompletableFuture<>();
@@ -78,10 +80,10 @@ final class ViewReads {
             .orTimeout(maxWait.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
             .whenComplete(
                 (value, failure) -> {
-                  limiter.release(Work.ONE, Outcome.UNUSED, 0, 0);
+                  share.release(1);
                   complete(result, value, failure == null ? null : translate(table, failure));
                 });
-    submit(attempt, environment.ticker().nowNanos(), outcome);
+    submit(attempt, now, outcome);
     return result;
   }
 

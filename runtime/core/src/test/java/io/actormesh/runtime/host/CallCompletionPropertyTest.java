@@ -84,7 +84,7 @@ class CallCompletionPropertyTest {
               new OverloadPropagation(),
               AccessGate.OPEN,
               null,
-              new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2));
+              new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2, () -> 0, holder -> {}));
       context =
           new ServiceContext(
               "probe",

@@ -71,7 +71,7 @@ class OverloadTest {
             new OverloadPropagation(),
             AccessGate.OPEN,
             null,
-            new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2));
+            new MemoryBudget("hosted-calls", Long.MAX_VALUE / 2, () -> 0, holder -> {}));
     instance =
         new Instance<>(
             0,

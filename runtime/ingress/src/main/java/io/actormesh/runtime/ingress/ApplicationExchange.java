@@ -133,7 +133,7 @@ public final class ApplicationExchange {
 
   /** Acquires a concurrency permit again, if one is available, when the route stops reading. */
   public synchronized void onBodyEnd() {
-    if (completing || exchange.admitted) {
+    if (completing || exchange.permit != null) {
       return;
     }
     try {

@@ -52,7 +52,7 @@ public final class AttachedRequest {
     if (!service.isEmpty()) {
       ClientByteLimit.check(exchange, service, priority, gateway);
     }
-    if (context.reserve.isInUse()) {
+    if (context.reserve.isInUse(exchange)) {
       context.reserve.rejectIfSheddable(
           service.isEmpty()
               ? priority
@@ -172,7 +172,7 @@ public final class AttachedRequest {
    * @throws InvalidRequestException if the concurrency limit has been reached
    */
   public void acquirePermit() {
-    if (!exchange.admitted) {
+    if (exchange.permit == null) {
       context.completion.acquire(exchange);
     }
   }
@@ -185,6 +185,20 @@ public final class AttachedRequest {
    */
   public OpenStream openStream() {
     return context.streams.open(exchange);
+  }
+
+  /**
+   * Checks before a request runs that its response could be streamed.
+   *
+   * @throws InvalidRequestException if the limit of open streams is reached
+   */
+  public void checkStreamLimit() {
+    context.streams.release(context.streams.acquire(exchange));
+  }
+
+  /** Opens a stream like {@link #openStream} for a request that has run, so it never fails. */
+  public OpenStream openResponseStream() {
+    return context.streams.openForResponse(exchange);
   }
 
   /**

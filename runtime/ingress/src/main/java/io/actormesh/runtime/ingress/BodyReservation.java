@@ -1,9 +1,14 @@
 package io.actormesh.runtime.ingress;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryBudget.Ceiling;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that one request has reserved from the memory budget for request bodies. Thread-safe.
@@ -36,10 +41,13 @@ final class BodyReservation {
 
   private final MemoryBudget budget;
   private final long overhead;
+  private final Claimant claimant;
+  private @Nullable Share share;
   private long reserved;
   private boolean closed;
 
-  BodyReservation(MemoryBudget budget, RequestHead head) {
+  BodyReservation(MemoryBudget budget, RequestHead head, Claimant claimant) {
+    this.claimant = claimant;
     this.budget = budget;
     this.overhead = READER_BYTES + 2L * head.bytes();
   }
@@ -85,9 +93,16 @@ final class BodyReservation {
       return false;
     }
     if (total <= reserved) {
-      budget.release(reserved - total);
-    } else if (!budget.tryReserve(total - reserved, reserved, ceiling)) {
-      return false;
+      requireNonNull(share).release(reserved - total);
+    } else {
+      Share grown = budget.tryReserve(claimant, total - reserved, reserved, ceiling);
+      if (grown == null) {
+        return false;
+      }
+      if (share != null) {
+        share.moveTo(grown, reserved);
+      }
+      share = grown;
     }
     reserved = total;
     return true;
@@ -95,7 +110,9 @@ final class BodyReservation {
 
   synchronized void close() {
     closed = true;
-    budget.release(reserved);
+    if (share != null) {
+      share.release(reserved);
+    }
     reserved = 0;
   }
 
@@ -107,7 +124,9 @@ final class BodyReservation {
             FailureCode.INGRESS_LIMIT,
             "The bodies of concurrent requests have exhausted the node's memory budget of "
                 + budget.limit()
-                + " bytes.")
+                + " bytes"
+                + budget.reportRejection()
+                + ".")
         .withLimit("memory." + budget.name(), budget.limit());
   }
 }

@@ -25,13 +25,12 @@ import io.actormesh.runtime.ingress.stream.StreamResponses;
 import io.actormesh.runtime.ingress.stream.StreamShutdown;
 import io.actormesh.runtime.ingress.stream.WebSocketHandler;
 import io.actormesh.runtime.memory.BufferBudget;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
-import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.FixedLimit;
-import io.actormesh.throttle.Limiter;
+import io.actormesh.throttle.share.SharedLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ public final class Ingress {
   private final ActorSystem<?> system;
   private final IngressSettings settings;
   private final HttpServer server;
-  private final Limiter limiter;
+  private final SharedLimit limiter;
   private final ClientConnections clients;
   private final Cancellable sweepTask;
   private final IngressAuthorization authorization;
@@ -72,13 +71,13 @@ public final class Ingress {
   private final Budgets budgets;
   private final AttachedRoutes attached;
 
-  private record Budgets(MemoryBudget bodies, BufferBudget buffers) {}
+  private record Budgets(MemoryBudget bodies, BufferBudget buffers, SharedLimit streams) {}
 
   private Ingress(
       ActorSystem<?> system,
       IngressSettings settings,
       HttpServer server,
-      Limiter limiter,
+      SharedLimit limiter,
       ClientConnections clients,
       IngressAuthorization authorization,
       StreamShutdown streams,
@@ -145,30 +144,46 @@ public final class Ingress {
       List<Route> applicationRoutes,
       List<? extends IngressExtension> extensions,
       IngressWiring wiring) {
-    Limiter limiter =
-        new ConcurrencyLimiter(
-            "ingress.max-in-flight", new FixedLimit(settings.requests().maxInFlight()));
+    ResourceLimits jvm = ResourceLimits.ofJvm();
+    ConnectionCapacity capacity =
+        ConnectionCapacity.of(
+            settings.connections().max(), jvm, settings.listener().tls().isPresent());
+    SharedLimit limiter =
+        newLimit(
+            "ingress.max-in-flight",
+            settings.requests().maxInFlight(),
+            DefaultLimits.ingressRequests(capacity.max()),
+            wiring);
+    SharedLimit streamLimit =
+        newLimit(
+            OpenStreams.LIMIT,
+            settings.stream().maxOpen(),
+            DefaultLimits.ingressStreams(capacity.max()),
+            wiring);
     RequestMessages messages = new RequestMessages(settings);
     RequestCompletion completion = new RequestCompletion(limiter, wiring, messages, settings);
     Materializer materializer = SystemMaterializer.get(system).materializer();
     RouteTable routes = new RouteTable(services);
     IngressAuthorization authorization =
         IngressAuthorization.of(system, settings.security(), routes, wiring);
-    ResourceLimits jvm = ResourceLimits.ofJvm();
     Budgets budgets =
         new Budgets(
-            new MemoryBudget("request-bodies", jvm.requestBodies()),
-            new BufferBudget("ingress-buffers", jvm.ingressBuffers(), wiring.ticker()));
+            new MemoryBudget(
+                "request-bodies",
+                jvm.requestBodies(),
+                wiring.ticker(),
+                wiring.observer()::onLimitHeld),
+            new BufferBudget("ingress-buffers", jvm.ingressBuffers(), wiring.ticker()),
+            streamLimit);
     RequestBody bodies = new RequestBody(settings, materializer, budgets.bodies(), completion);
     ClientConnections clients =
         new ClientConnections(
             settings.connections(),
-            ConnectionCapacity.of(
-                settings.connections().max(), jvm, settings.listener().tls().isPresent()),
+            capacity,
             budgets.buffers(),
             wiring.observer(),
             wiring.ticker());
-    OpenStreams streams = new OpenStreams(settings.stream().maxOpen());
+    OpenStreams streams = new OpenStreams(streamLimit, wiring.ticker());
     StreamResponses streamResponses =
         new StreamResponses(system, messages, completion, settings.stream(), wiring.ticker());
     WebSocketHandler webSockets =
@@ -183,7 +198,12 @@ public final class Ingress {
             ? null
             : new ApplicationRequestHandler(
                 new ApplicationRoutes(
-                    system, applicationRoutes, settings, streams, wiring.ticker()),
+                    system,
+                    applicationRoutes,
+                    settings,
+                    (int) limiter.limit(),
+                    streams,
+                    wiring.ticker()),
                 context);
     IngressHandler ingress =
         new IngressHandler(
@@ -223,7 +243,10 @@ public final class Ingress {
             clients,
             settings.security().limits(),
             FrameLimits.of(
-                settings.security().limits(), settings.http().maxConcurrentStreams(), wiring),
+                settings.security().limits(),
+                settings.http().maxConcurrentStreams(),
+                (int) (limiter.limit() + streamLimit.limit()),
+                wiring),
             new WebSocketLimits(
                 settings.stream().maxElement(),
                 settings.stream().pingInterval(),
@@ -322,9 +345,9 @@ public final class Ingress {
    */
   public List<HardLimitUsage> limitUsage() {
     return List.of(
-        new HardLimitUsage(limiter.name(), limiter.limit(), limiter.inFlight()),
+        HardLimitUsage.of(limiter),
         new HardLimitUsage("ingress.max-connections", clients.max(), connections()),
-        new HardLimitUsage(OpenStreams.LIMIT, settings.stream().maxOpen(), openStreams()));
+        HardLimitUsage.of(budgets.streams()));
   }
 
   /** Returns a supplier of usage statistics for each memory budget of the ingress. */
@@ -334,7 +357,7 @@ public final class Ingress {
 
   /** Returns the number of in-flight requests. */
   public int inFlight() {
-    return limiter.inFlight();
+    return (int) limiter.used();
   }
 
   /**
@@ -394,6 +417,12 @@ public final class Ingress {
   /** Calls {@link #drain} and then {@link #terminate} with the configured drain timeout. */
   public CompletionStage<Done> stop() {
     return drain().thenCompose(quiet -> terminate(settings.drain().timeout()));
+  }
+
+  private static SharedLimit newLimit(String name, int configured, int auto, IngressWiring wiring) {
+    boolean isDefault = configured == DefaultLimits.AUTO;
+    return new SharedLimit(
+        name, isDefault ? auto : configured, isDefault, wiring.observer()::onLimitHeld);
   }
 
   private static IllegalStateException bindFailure(IngressSettings settings, Throwable failure) {

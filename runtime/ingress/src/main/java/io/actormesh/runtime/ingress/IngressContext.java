@@ -3,7 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.stream.OpenStreams;
-import io.actormesh.throttle.Limiter;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.Collection;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,7 +36,7 @@ public final class IngressContext {
       IngressSettings settings,
       IngressWiring wiring,
       Collection<? extends ExposedService<?>> services,
-      Limiter limiter,
+      SharedLimit limiter,
       RequestCompletion completion,
       RequestBody bodies,
       OpenStreams streams) {

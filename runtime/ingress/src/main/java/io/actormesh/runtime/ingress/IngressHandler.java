@@ -104,8 +104,6 @@ final class IngressHandler {
       if (cors.isEnabled() && cors.addResponseHeaders(exchange)) {
         return discardBodyAndRespond(exchange, completion.preflight(exchange));
       }
-      // Acquire the concurrency permit first, so that rejecting a request under overload is cheap.
-      completion.acquire(exchange);
       checkParsed(rejected);
       checkHeaderLimits(head);
       String path = exchange.path();
@@ -170,6 +168,8 @@ final class IngressHandler {
   }
 
   private CompletionStage<HttpResponse> call(RequestExchange exchange, AttachedRoute route) {
+    exchange.attached = route;
+    completion.acquire(exchange);
     attached.begin(exchange, route);
     CompletionStage<?> pending = authorizer == null ? null : authorizer.authorize(exchange, route);
     return pending == null
@@ -252,6 +252,7 @@ final class IngressHandler {
             : routes.find(request.method(), path);
     exchange.route = match.route();
     exchange.entityKey = match.route().entityKey(match.values());
+    completion.acquire(exchange);
     exchange.routeObserver = counters.of(match.route());
     if (exchange.record != null) {
       exchange.routeObserver = exchange.record.wrap(exchange.routeObserver);
@@ -294,7 +295,7 @@ final class IngressHandler {
 
   private void checkPriorityReserve(
       RequestExchange exchange, Route<?> route, RequestedOptions requested) {
-    if (reserve.isInUse()) {
+    if (reserve.isInUse(exchange)) {
       reserve.rejectIfSheddable(route, options(exchange, requested, null));
     }
   }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.IngressStats;
 import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.telemetry.StreamEnd;
+import io.actormesh.throttle.share.LimitHolder;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -55,6 +56,9 @@ public interface IngressObserver {
    */
   default void onLimitExceeded(FailureCode code) {}
 
+  /** Called with the largest holder of a limit that has rejected a request. */
+  default void onLimitHeld(LimitHolder holder) {}
+
   /**
    * Called when the ingress forcibly closes a connection, for example because the client violated
    * the protocol.
@@ -88,6 +92,11 @@ public interface IngressObserver {
       @Override
       public void onLimitExceeded(FailureCode code) {
         metrics.ingressLimited(code.code());
+      }
+
+      @Override
+      public void onLimitHeld(LimitHolder holder) {
+        metrics.limitHolders().record(holder);
       }
 
       @Override

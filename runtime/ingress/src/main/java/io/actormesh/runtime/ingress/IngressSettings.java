@@ -54,8 +54,8 @@ public record IngressSettings(
   /**
    * The limits on requests.
    *
-   * @param maxInFlight the maximum number of concurrent requests; further requests are rejected
-   *     with status 503
+   * @param maxInFlight the maximum number of concurrent requests, or 0 for {@code auto}; further
+   *     requests are rejected with status 503
    * @param maxBody the maximum size of a request body, in bytes
    * @param bodyTimeout the maximum time to receive a request body; slower requests are rejected
    *     with status 408
@@ -73,7 +73,7 @@ public record IngressSettings(
       Duration maxDeadline,
       boolean acceptPriority) {
     public Requests {
-      require(maxInFlight >= 1, "max-in-flight", maxInFlight, ">= 1");
+      require(maxInFlight >= 0, "max-in-flight", maxInFlight, ">= 0");
       require(maxBody >= 1 && maxBody <= 1 << 30, "max-body", maxBody, "1 byte to 1 GiB");
       require(isPositive(bodyTimeout), "body-timeout", bodyTimeout, "> 0");
       require(isPositive(timeout), "request-timeout", timeout, "> 0");

@@ -7,7 +7,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.Limiter;
+import io.actormesh.throttle.share.SharedLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class PriorityReserve {
 
-  private final Limiter limiter;
+  private final SharedLimit limiter;
   private final CallGateway gateway;
 
-  PriorityReserve(Limiter limiter, CallGateway gateway) {
+  PriorityReserve(SharedLimit limiter, CallGateway gateway) {
     this.limiter = limiter;
     this.gateway = gateway;
   }
 
   /**
-   * Returns whether the number of in-flight requests has reached the reserved part of the limit.
+   * Returns whether a request is in the reserved part of the limit, and contributes to its usage.
    */
-  boolean isInUse() {
-    return limiter.inFlight() > sheddableLimit();
+  boolean isInUse(RequestExchange exchange) {
+    return limiter.used() > sheddableLimit() && !limiter.isBystander(exchange, 0);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.NdjsonElements;
 import io.actormesh.runtime.memory.MemoryBudget;
+import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.stream.ByteLimit;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -50,6 +51,8 @@ public final class RequestBody {
   static final int UNCOUNTED_BYTES = 1024;
 
   private static final Set<String> STREAM_SUBTYPES = Set.of("x-ndjson", "ndjson", "jsonl");
+
+  private static final Claimant DISCARDED = Claimant.of(IngressObserver.REJECTED, "", null);
 
   private final IngressSettings settings;
   private final Materializer materializer;
@@ -139,8 +142,9 @@ public final class RequestBody {
 
   private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
     byte[] decompressed = BodyCoding.decompress(exchange.head, body, settings.requests().maxBody());
-    if (decompressed.length > UNCOUNTED_BYTES) {
-      long size = BodyReservation.decodedSize(decompressed);
+    long size = BodyReservation.decodedSize(decompressed);
+    // A small body of many short values can still be large when it is decoded.
+    if (decompressed.length > UNCOUNTED_BYTES || size > 4 * UNCOUNTED_BYTES) {
       BodyReservation reservation = reservation(exchange);
       if (!reservation.tryResize(size)) {
         throw new InvalidRequestException(reservation.exhausted());
@@ -153,7 +157,7 @@ public final class RequestBody {
   BodyReservation reservation(RequestExchange exchange) {
     BodyReservation reservation = exchange.bodyMemory;
     if (reservation == null) {
-      reservation = new BodyReservation(budget, exchange.head);
+      reservation = new BodyReservation(budget, exchange.head, exchange);
       exchange.bodyMemory = reservation;
     }
     return reservation;
@@ -215,7 +219,7 @@ public final class RequestBody {
       // body is left unread, the client receives the final response and uploads nothing.
       return done();
     }
-    BodyReservation reservation = new BodyReservation(budget, head);
+    BodyReservation reservation = new BodyReservation(budget, head, DISCARDED);
     if (!reservation.tryStartDiscarding()) {
       return done();
     }

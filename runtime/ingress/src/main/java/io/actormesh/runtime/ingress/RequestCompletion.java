@@ -4,7 +4,6 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
@@ -15,10 +14,8 @@ import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import io.actormesh.runtime.ingress.stream.EventSourceRetry;
-import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.Limiter;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +53,7 @@ public final class RequestCompletion {
   private static final Set<FailureCode> LIMIT_CODES =
       Set.of(FailureCode.INGRESS_LIMIT, FailureCode.STREAM_LIMIT, FailureCode.RATE_LIMIT);
 
-  private final Limiter limiter;
+  private final SharedLimit limiter;
   private final Ticker ticker;
   private final ServiceErrors serviceErrors;
   private final CallGateway gateway;
@@ -70,7 +67,10 @@ public final class RequestCompletion {
   private final SharedClientWarning sharedClientWarning;
 
   RequestCompletion(
-      Limiter limiter, IngressWiring wiring, RequestMessages messages, IngressSettings settings) {
+      SharedLimit limiter,
+      IngressWiring wiring,
+      RequestMessages messages,
+      IngressSettings settings) {
     this.compression = settings.http().compression();
     this.retrySafety = new RetrySafety(settings.http().unknownOutcome(), wiring.gateway());
     this.eventSourceRetry = settings.stream().retry();
@@ -92,20 +92,18 @@ public final class RequestCompletion {
   public HttpResponse finish(
       RequestExchange exchange, @Nullable Object reply, @Nullable Throwable failure) {
     HttpResponse response;
-    Outcome outcome = Outcome.SUCCESS;
+
     try {
       if (failure == null && reply != null) {
         response = success(exchange, reply);
       } else {
-        ProblemDetails problem = problem(exchange, failure);
-        outcome = outcome(problem);
-        response = failure(exchange, problem);
+        response = failure(exchange, problem(exchange, failure));
       }
     } catch (RuntimeException | StackOverflowError e) {
       ProblemDetails problem = problem(exchange, e);
       response = Responses.problem(problem, exchange.head.requestId());
     }
-    return complete(exchange, response, outcome);
+    return complete(exchange, response);
   }
 
   private HttpResponse failure(RequestExchange exchange, ProblemDetails problem) {
@@ -118,7 +116,7 @@ public final class RequestCompletion {
 
   /** Completes a CORS preflight request from an allowed origin. */
   HttpResponse preflight(RequestExchange exchange) {
-    return complete(exchange, Responses.noContent(), Outcome.IGNORED);
+    return complete(exchange, Responses.noContent());
   }
 
   HttpResponse options(RequestExchange exchange, RouteTable routes) {
@@ -133,20 +131,18 @@ public final class RequestCompletion {
             .or(() -> server)
             .orElseThrow(
                 () -> new InvalidRequestException(routes.notFound(HttpMethods.OPTIONS, path)));
-    return complete(exchange, Responses.options(allow), Outcome.IGNORED);
+    return complete(exchange, Responses.options(allow));
   }
 
   HttpResponse page(RequestExchange exchange, StaticPage page) {
     exchange.routeObserver = page.observer();
     exchange.routeObserver.begin();
-    return complete(exchange, page.respond(exchange.request), Outcome.IGNORED);
+    return complete(exchange, page.respond(exchange.request));
   }
 
-  private HttpResponse complete(RequestExchange exchange, HttpResponse response, Outcome outcome) {
+  private HttpResponse complete(RequestExchange exchange, HttpResponse response) {
     long now = ticker.nowNanos();
-    if (exchange.admitted) {
-      limiter.release(Work.ONE, outcome, exchange.startedNanos, now);
-    }
+    release(exchange);
     int status = response.status().intValue();
     if (exchange.isGrpc()) {
       status = GrpcOutcome.apply(exchange, response);
@@ -162,7 +158,7 @@ public final class RequestCompletion {
   private void recordMetrics(RequestExchange exchange, int status, long nanos) {
     RouteObserver observer = exchange.routeObserver;
     if (observer == null) {
-      observer = exchange.admitted ? unroutedObserver : rejectedObserver;
+      observer = exchange.overLimit ? rejectedObserver : unroutedObserver;
       observer.begin();
     }
     observer.end(status, nanos);
@@ -182,14 +178,19 @@ public final class RequestCompletion {
    * @throws InvalidRequestException if the concurrency limit has been reached
    */
   public void acquire(RequestExchange exchange) {
-    if (limiter.tryAcquire(Work.ONE, exchange.startedNanos) instanceof Refused rejected) {
+    exchange.permit = limiter.tryAcquire(exchange, 1, exchange.startedNanos);
+    if (exchange.permit == null) {
+      exchange.overLimit = true;
       throw new InvalidRequestException(
           ProblemDetails.of(
                   FailureCode.INGRESS_LIMIT,
-                  "The limit of " + rejected.value() + " concurrent requests has been reached.")
-              .withLimit(rejected.limit(), rejected.value()));
+                  "The limit of "
+                      + limiter.limit()
+                      + " concurrent requests has been reached"
+                      + limiter.reportRejection(ticker.nowNanos())
+                      + ".")
+              .withLimit(limiter.name(), limiter.limit()));
     }
-    exchange.admitted = true;
   }
 
   /**
@@ -197,9 +198,9 @@ public final class RequestCompletion {
    * response.
    */
   public void release(RequestExchange exchange) {
-    if (exchange.admitted) {
-      exchange.admitted = false;
-      limiter.release(Work.ONE, Outcome.IGNORED, exchange.startedNanos, ticker.nowNanos());
+    Share permit = exchange.takePermit();
+    if (permit != null) {
+      permit.release(1);
     }
   }
 
@@ -283,13 +284,6 @@ public final class RequestCompletion {
         "Internal error in the ingress. For the cause, search the node's log for request ID "
             + exchange.head.requestId()
             + ".");
-  }
-
-  private static Outcome outcome(ProblemDetails problem) {
-    return switch (problem.code().httpStatus()) {
-      case 503, 504 -> Outcome.DROPPED;
-      default -> problem.started() == Started.YES ? Outcome.SUCCESS : Outcome.IGNORED;
-    };
   }
 
   private HttpResponse addCommonHeaders(RequestExchange exchange, HttpResponse response) {

@@ -19,10 +19,14 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.limit.HttpResource;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -38,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
-public final class RequestExchange {
+public final class RequestExchange implements Claimant {
 
   public final HttpRequest request;
   public final RequestHead head;
@@ -64,8 +68,11 @@ public final class RequestExchange {
    */
   public @Nullable String rejectedOrigin;
 
-  /** Whether the request holds a permit of the concurrency limiter. */
-  boolean admitted;
+  /** The request's share of {@code ingress.max-in-flight}, or null if it holds no permit. */
+  @Nullable Share permit;
+
+  /** Whether {@code ingress.max-in-flight} has rejected the request. */
+  boolean overLimit;
 
   /** The matched route, or null if no route has been matched. */
   @Nullable Route<?> route;
@@ -151,6 +158,34 @@ public final class RequestExchange {
   /** Returns whether this is a gRPC request, whose failures are reported as gRPC statuses. */
   public boolean isGrpc() {
     return client != null && client.isGrpc();
+  }
+
+  @Override
+  public Object serviceHolder() {
+    String service = service();
+    return service.isEmpty()
+        ? Objects.requireNonNullElse(routeLabel(), IngressObserver.NO_ROUTE)
+        : service;
+  }
+
+  @Override
+  public Object operationHolder() {
+    if (route != null || isGrpc()) {
+      return operation();
+    }
+    return HttpResource.of(operation().isEmpty() ? request.method().value() : operation(), path());
+  }
+
+  @Override
+  public Object keyOrCaller() {
+    return entityKey == null ? Integer.valueOf(flow()) : entityKey;
+  }
+
+  /** Returns the request's permit, which the caller must release, or null if it holds none. */
+  public @Nullable Share takePermit() {
+    Share taken = permit;
+    permit = null;
+    return taken;
   }
 
   /** Returns the client of the request. */

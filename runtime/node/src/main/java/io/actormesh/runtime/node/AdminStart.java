@@ -73,6 +73,7 @@ final class AdminStart implements AdminPort {
     checks.addWarningSource("topics", node.plan().topics()::warnings);
     checks.addWarningSource("policies", node.controller()::warnings);
     checks.addWarningSource("services", node.health()::warnings);
+    checks.addWarningSource("limits", node.metrics().limitHolders()::warnings);
     checks.addWarningSource("node", node.vitals()::warnings);
     checks.addWarningSource("node", node::deploymentWarnings);
     checks.addWarningSource("front-door", this::ingressWarnings);

@@ -24,6 +24,7 @@ import io.actormesh.runtime.link.LinkSettings;
 import io.actormesh.runtime.link.LinkTimes;
 import io.actormesh.runtime.link.LinkTls;
 import io.actormesh.runtime.link.StreamLimits;
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -127,13 +128,14 @@ final class NodeConfig {
   LinkSettings link(Supplier<LinkPeer> self, Optional<ClusterTls> tls) {
     NodeSettings.Link link = settings.link();
     LinkLimits limits = LinkLimits.DEFAULT;
+    LinkTimes times = LinkTimes.DEFAULT.tolerating(settings.cluster().heartbeatPause());
     return LinkSettings.of(settings.cluster().name(), self, settings.node().bindHost())
         .withPort(link.bindPort())
         .withConnections(link.connections())
         .withTimes(
             link.deadAfter()
-                .map(dead -> LinkTimes.DEFAULT.withSilence(link.silentAfter(), dead))
-                .orElseGet(() -> LinkTimes.DEFAULT.withSilence(link.silentAfter()))
+                .map(dead -> times.withSilence(link.silentAfter(), dead))
+                .orElseGet(() -> times.withSilence(link.silentAfter()))
                 .withConnectTimeout(link.connectTimeout()))
         .withLimits(
             new LinkLimits(
@@ -142,7 +144,7 @@ final class NodeConfig {
                 link.maxReassembly(),
                 link.creditCalls(),
                 link.creditBytes(),
-                limits.waitingCalls(),
+                Math.max(limits.waitingCalls(), DefaultLimits.JVM.calls()),
                 link.writeBufferLow(),
                 link.writeBufferHigh(),
                 link.maxUnsentReplies()))

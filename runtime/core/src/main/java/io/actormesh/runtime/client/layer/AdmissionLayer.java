@@ -35,7 +35,11 @@ final class AdmissionLayer implements CallLayer {
       onward.forward(call);
     } else {
       FailureDetail detail =
-          call.detail(code(rejection), Started.NO, message(rejection), rejection.retryAfter());
+          call.detail(
+              code(rejection),
+              Started.NO,
+              message(rejection, call.target.limits().holderOf(rejection)),
+              rejection.retryAfter());
       call.fail(MeshFailure.of(detail.by(limit(rejection))));
     }
   }
@@ -63,7 +67,7 @@ final class AdmissionLayer implements CallLayer {
     };
   }
 
-  private static String message(Refused rejection) {
+  private static String message(Refused rejection, String holder) {
     return switch (rejection.reason()) {
       case RATE ->
           "Rate limit of "
@@ -77,7 +81,9 @@ final class AdmissionLayer implements CallLayer {
               + rejection.value()
               + " in-flight calls to the service ("
               + rejection.limit()
-              + ").";
+              + ")"
+              + holder
+              + ".";
       case CALLER_IN_FLIGHT ->
           "Concurrency limit of " + rejection.value() + " exceeded (" + rejection.limit() + ").";
       case OVERLOAD ->

@@ -94,8 +94,12 @@ final class FailoverLayer implements CallLayer {
       failWithoutRetry(call, failure, "the parent call is already a retry");
     } else if (call.history.retries() > 0 && isServiceOverloaded(call, failure, now)) {
       failWithoutRetry(call, failure, "the whole service is overloaded");
-    } else if (!call.target.retries().tryWithdraw(call.service.retryBudget(), now)) {
-      failWithoutRetry(call, failure, "the retry budget is exhausted");
+    } else if (!tryWithdraw(call, failure, now)) {
+      failWithoutRetry(
+          call,
+          failure,
+          "the retry budget is exhausted"
+              + call.target.limits().retryShares().reportRejection(now));
     } else if (call.history.countRetry() == 1 && failure.evidence() == Evidence.REFUSED) {
       // Retry immediately, because other endpoints may have capacity and a rejected attempt causes
       // almost no load.
@@ -112,6 +116,13 @@ final class FailoverLayer implements CallLayer {
   private static boolean isServiceOverloaded(Call<?> call, AttemptFailure failure, long now) {
     return OVERLOAD_CODES.contains(failure.code())
         && call.target.overload().contributesToOverload(call, call.priority.code(), now);
+  }
+
+  /** Charges a retry. A lost endpoint is no operation's fault, so it may use the whole budget. */
+  private static boolean tryWithdraw(Call<?> call, AttemptFailure failure, long now) {
+    return failure.evidence() == Evidence.MAY_HAVE_RUN
+        ? call.target.retries().tryWithdraw(call.service.retryBudget(), now)
+        : call.target.limits().retryShares().tryWithdraw(call, now);
   }
 
   private static void failWithoutRetry(Call<?> call, AttemptFailure failure, String reason) {

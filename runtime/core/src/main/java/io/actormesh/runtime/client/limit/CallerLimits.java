@@ -1,5 +1,7 @@
 package io.actormesh.runtime.client.limit;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
@@ -7,20 +9,26 @@ import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.quota.CallerQuotas;
 import io.actormesh.runtime.limit.CallLimiter;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.CallLimit;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.LimitStats;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import io.actormesh.throttle.ConcurrencyLimiter;
+import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.FixedLimit;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.PerCallerRateLimiter;
+import io.actormesh.throttle.RefusalCache;
 import io.actormesh.throttle.RemoteAdmissionLevel;
-import io.actormesh.throttle.Work;
+import io.actormesh.throttle.share.LimitHolder;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -43,7 +51,13 @@ public final class CallerLimits {
   private final Ticker ticker;
   private final List<RemoteAdmissionLevel> overloads = new CopyOnWriteArrayList<>();
   private final LimitStats overloadStats = new LimitStats(OVERLOAD);
-  private final ConcurrencyLimiter inFlight;
+  private final SharedLimit inFlight;
+  private final RefusalCache inFlightRefusals;
+  private final RetryShares retryShares;
+
+  /** The retry-after hint. It is not synchronized, because a stale value is harmless. */
+  private long lastLatencyNanos = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final LimitStats inFlightStats;
 
   /** The adaptive throttle of an external service, or null for a mesh service. */
@@ -62,21 +76,30 @@ public final class CallerLimits {
    */
   private int sublevelSequence;
 
-  public CallerLimits(Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker) {
-    this(throttle, quotas, ticker, null);
+  public CallerLimits(
+      Supplier<Throttle> throttle,
+      CallerQuotas quotas,
+      Ticker ticker,
+      Consumer<LimitHolder> holders) {
+    this(throttle, quotas, ticker, holders, null);
   }
 
   /** Creates the limits of an external service. */
   public static CallerLimits ofExternal(
-      Supplier<Throttle> throttle, CallerQuotas quotas, Ticker ticker, RandomGenerator random) {
+      Supplier<Throttle> throttle,
+      CallerQuotas quotas,
+      Ticker ticker,
+      Consumer<LimitHolder> holders,
+      RandomGenerator random) {
     return new CallerLimits(
-        throttle, quotas, ticker, new ExternalThrottle(random, ticker.nowNanos()));
+        throttle, quotas, ticker, holders, new ExternalThrottle(random, ticker.nowNanos()));
   }
 
   private CallerLimits(
       Supplier<Throttle> throttle,
       CallerQuotas quotas,
       Ticker ticker,
+      Consumer<LimitHolder> holders,
       @Nullable ExternalThrottle externalThrottle) {
     this.externalThrottle = externalThrottle;
     String inFlightName = externalThrottle == null ? IN_FLIGHT : EXTERNAL_IN_FLIGHT;
@@ -85,8 +108,13 @@ public final class CallerLimits {
     this.ticker = ticker;
     long nowNanos = ticker.nowNanos();
     this.quotas = quotas;
+    int auto =
+        externalThrottle == null ? DefaultLimits.JVM.calls() : DefaultLimits.JVM.externalCalls();
     inFlight =
-        new ConcurrencyLimiter(inFlightName, new FixedLimit(() -> throttle.get().callerInFlight()));
+        new SharedLimit(
+            inFlightName, () -> throttle.get().callerInFlight(), limit -> limit == auto, holders);
+    inFlightRefusals = new RefusalCache(Reason.IN_FLIGHT, inFlightName);
+    retryShares = new RetryShares(holders);
     rate =
         new CallerRate(RATE, () -> throttle.get().rate(), () -> throttle.get().burst(), nowNanos);
     namedLimits = new CallLimiter(CallLimit.At.CALLER, nowNanos);
@@ -134,22 +162,25 @@ public final class CallerLimits {
     if (byteRejection != null) {
       return byteRejection;
     }
-    Work work = call.priority == Priority.SHEDDABLE ? Work.EXPENDABLE : Work.ONE;
-    if (inFlight.tryAcquire(work, now) instanceof Refused rejection) {
+    int limit = (int) inFlight.limit();
+    int ceiling = call.priority == Priority.SHEDDABLE ? ConcurrencyLimiter.forAll(limit) : limit;
+    Share permit = inFlight.tryAcquire(call, 1, ceiling, now);
+    if (permit == null) {
       inFlightStats.recordRejection(call.priority);
-      return rejection;
+      return inFlightRefusals.of(ceiling, lastLatencyNanos);
     }
+    call.permit = permit;
     // The rate limit is checked late, so that calls rejected by the limits above consume no tokens.
     PerCallerRateLimiter rateLimiter = rate.current();
     if (rateLimiter != null
         && rateLimiter.tryAcquire(call, now) instanceof Refused rejection
         && recordRejection(rateStats, call)) {
-      inFlight.release(Work.ONE, Outcome.UNUSED, now, now);
+      permit.release(1);
       return rejection;
     }
     Refused rejection = acquireNamedLimitsAndQuotas(call);
     if (rejection != null) {
-      inFlight.release(Work.ONE, Outcome.UNUSED, now, now);
+      permit.release(1);
       if (rateLimiter != null) {
         rateLimiter.release(call, Outcome.UNUSED, now, now);
       }
@@ -199,7 +230,8 @@ public final class CallerLimits {
 
   /** Releases the permits of an admitted call that has completed. */
   public void release(Call<?> call, long nowNanos) {
-    inFlight.release(Work.ONE, Outcome.SUCCESS, call.startedNanos, nowNanos);
+    requireNonNull(call.permit).release(1);
+    lastLatencyNanos = nowNanos - call.startedNanos;
     namedLimits.leave(call, call.service.throttle().limits(), Outcome.SUCCESS, nowNanos);
     if (externalThrottle != null && ExternalThrottle.appliesTo(call)) {
       externalThrottle.release(ExternalThrottle.outcomeOf(call), call.startedNanos, nowNanos);
@@ -228,6 +260,17 @@ public final class CallerLimits {
         : new CallerBytes(rateLimiter, byteStats, flow, throttle.get().shadow(), ticker);
   }
 
+  /** Returns a clause that names the largest holder of a rejection's limit, if that is shared. */
+  public String holderOf(Refused rejection) {
+    return rejection.limit().equals(inFlight.name())
+        ? inFlight.reportRejection(ticker.nowNanos())
+        : "";
+  }
+
+  public RetryShares retryShares() {
+    return retryShares;
+  }
+
   public List<QuotaSnapshot> quotaStats() {
     return quotas.quotaStats();
   }
@@ -240,7 +283,7 @@ public final class CallerLimits {
   }
 
   private LimitSnapshot inFlightSnapshot() {
-    return inFlightStats.snapshot(inFlight.limit(), inFlight.inFlight());
+    return inFlightStats.snapshot(inFlight.limit(), inFlight.used());
   }
 
   List<LimitSnapshot> limitStats(long nowNanos) {

@@ -96,7 +96,9 @@ public final class ReadinessWait implements EndpointWaitRule {
           case QUEUE_FULL ->
               "The limit of "
                   + maxWaitingCalls()
-                  + " calls waiting for an endpoint has been reached (throttle.caller-pending).";
+                  + " calls waiting for an endpoint has been reached (throttle.caller-pending)"
+                  + call.target.waiting().reportRejection()
+                  + ".";
           case UNAVAILABLE ->
               failingFast
                   ? "Calls fail fast until an endpoint is available (throttle.fail-fast-after)."

@@ -91,7 +91,9 @@ public final class RelocationWait implements EndpointWaitRule {
           "The limit of "
               + limit
               + " calls waiting for a relocating entity or singleton has been reached"
-              + " (throttle.moving-calls).";
+              + " (throttle.moving-calls)"
+              + call.target.waiting().reportRejection()
+              + ".";
       call.fail(
           FailureCode.MOVING_LIMIT,
           Started.NO,

@@ -5,6 +5,10 @@ import io.actormesh.router.EndpointSet;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.throttle.share.LimitHolder;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,11 +37,14 @@ public final class WaitingCalls {
    *
    * @param version the version of the endpoint set when the call started to wait
    */
-  record Waiter(Call<?> call, long version, long sinceNanos, Consumer<Call<?>> onResume) {}
+  record Waiter(
+      Call<?> call, long version, long sinceNanos, Consumer<Call<?>> onResume, Share share) {}
 
   private final ServiceRoute route;
   private final EndpointWaitRule relocationRule;
   private final EndpointWaitRule readinessRule;
+  private final SharedLimit moving;
+  private final SharedLimit pending;
   private final Ticker ticker;
   private final BiConsumer<Duration, Runnable> timer;
   private final List<Waiter> waiting = new ArrayList<>();
@@ -57,7 +64,17 @@ public final class WaitingCalls {
       EndpointWaitRule relocationRule,
       EndpointWaitRule readinessRule,
       Ticker ticker,
-      BiConsumer<Duration, Runnable> timer) {
+      BiConsumer<Duration, Runnable> timer,
+      Consumer<LimitHolder> holders) {
+    this.moving =
+        new SharedLimit(
+            "throttle.moving-calls",
+            relocationRule::maxWaitingCalls,
+            limit -> limit == DefaultLimits.JVM.movingCalls(),
+            holders);
+    this.pending =
+        new SharedLimit(
+            "throttle.caller-pending", readinessRule::maxWaitingCalls, limit -> false, holders);
     this.route = route;
     this.relocationRule = relocationRule;
     this.readinessRule = readinessRule;
@@ -117,10 +134,13 @@ public final class WaitingCalls {
       rule.update(endpoints, now);
       if (closed) {
         failureReason = EndpointWaitRule.FailureReason.UNAVAILABLE;
-      } else if (waiting.size() >= rule.maxWaitingCalls()) {
-        failureReason = EndpointWaitRule.FailureReason.QUEUE_FULL;
       } else {
-        waiting.add(new Waiter(call, endpoints.version(), now, onResume));
+        Share share = limit().tryAcquire(call, 1, now);
+        if (share == null) {
+          failureReason = EndpointWaitRule.FailureReason.QUEUE_FULL;
+        } else {
+          waiting.add(new Waiter(call, endpoints.version(), now, onResume, share));
+        }
       }
       scheduleChecks(rule);
     }
@@ -142,6 +162,15 @@ public final class WaitingCalls {
             rule()
                 .fail(
                     waiter.call(), route.endpoints(), EndpointWaitRule.FailureReason.UNAVAILABLE));
+  }
+
+  /** Returns a clause that names the largest holder; see {@link SharedLimit#reportRejection}. */
+  String reportRejection() {
+    return limit().reportRejection(ticker.nowNanos());
+  }
+
+  private SharedLimit limit() {
+    return route.isSingleton() || route.isKeyed() ? moving : pending;
   }
 
   private EndpointWaitRule rule() {
@@ -192,6 +221,7 @@ public final class WaitingCalls {
             || rule.canResume(next, endpoints, now)
             || rule.shouldGiveUp(next, endpoints, now)) {
           iterator.remove();
+          next.share().release(1);
           dequeued.add(next);
         }
       }

@@ -234,11 +234,12 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     replaceable = true;
     onReplaceable();
     Refusal refusal = RefusalMessages.failed(cause);
+    boolean causedByCall = currentCall != null;
     if (currentCall != null) {
       currentCall.fail(refusal, Outcome.IGNORED);
       currentCall = null;
     }
-    failure.failEarlierCalls(this, refusal);
+    failure.failEarlierCalls(this, refusal, causedByCall);
     instance
         .exceptions()
         .log("The actor of " + describe() + " failed and is being replaced", cause);
@@ -383,6 +384,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
             ? Refusal.of(
                 RefusalReason.FAILED, "the actor failed and is being restarted by its supervisor")
             : RefusalMessages.actorFailed(describe(), failure.cause());
+    boolean causedByCall = currentCall != null;
     if (currentCall != null) {
       currentCall.fail(refusal, Outcome.IGNORED);
       currentCall = null;
@@ -390,7 +392,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     if (failure == null) {
       return;
     }
-    failure.failEarlierCalls(this, refusal);
+    failure.failEarlierCalls(this, refusal, causedByCall);
     if (failedIn == ActorPhase.RECOVERING && StoreFailures.isStoreFailure(failure.cause())) {
       Refusal unavailable = RefusalMessages.stateUnavailable(describe(), failure.cause());
       recoveryRejection = phase == ActorPhase.RESTARTING ? unavailable : null;

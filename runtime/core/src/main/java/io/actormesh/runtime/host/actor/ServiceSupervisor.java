@@ -43,7 +43,7 @@ final class ServiceSupervisor<C> {
 
   private record Spawn(int instance) implements Command {}
 
-  private record Undelivered(DeadLetter letter) implements Command {}
+  private record Undelivered(String actorName, Object message) implements Command {}
 
   private record Unhandled(UnhandledMessage event) implements Command {}
 
@@ -100,12 +100,7 @@ final class ServiceSupervisor<C> {
         .getSystem()
         .eventStream()
         .tell(new EventStream.Subscribe<>(UnhandledMessage.class, unhandled));
-    context
-        .getSystem()
-        .eventStream()
-        .tell(
-            new EventStream.Subscribe<>(
-                DeadLetter.class, context.messageAdapter(DeadLetter.class, Undelivered::new)));
+    subscribeToDeadLetters();
     instances.forEach(this::spawn);
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
@@ -145,19 +140,39 @@ final class ServiceSupervisor<C> {
     return Behaviors.same();
   }
 
-  /** Forwards a message for a terminated service actor to its successor. */
+  /**
+   * Subscribes to the messages for terminated service actors. The subscriber is a child, because a
+   * message adapter of a stopped actor would turn each dead letter into another one.
+   */
+  private void subscribeToDeadLetters() {
+    ActorRef<Command> self = context.getSelf();
+    Behavior<DeadLetter> filter =
+        Behaviors.receiveMessage(
+            letter -> {
+              ActorPath recipient = letter.recipient().path();
+              ActorPath instance = service.keyed() ? recipient.parent() : recipient;
+              if (instance.parent().equals(self.path())) {
+                LateMessage late = LateMessage.of(letter);
+                self.tell(
+                    new Undelivered(
+                        instance.name(),
+                        service.keyed() ? new KeyedActors.Forward(recipient.name(), late) : late));
+              }
+              return Behaviors.same();
+            });
+    ActorRef<DeadLetter> subscriber =
+        context.spawn(filter, "dead-letters", DispatcherSelector.sameAsParent());
+    context
+        .getSystem()
+        .eventStream()
+        .tell(new EventStream.Subscribe<>(DeadLetter.class, subscriber));
+  }
+
+  /** Forwards a message. If the successor has not been spawned yet, it returns as a dead letter. */
   private Behavior<Command> onUndelivered(Undelivered undelivered) {
-    ActorPath recipient = undelivered.letter().recipient().path();
-    ActorPath instance = service.keyed() ? recipient.parent() : recipient;
-    if (stopping || !instance.parent().equals(context.getSelf().path())) {
-      return Behaviors.same();
-    }
-    LateMessage late = LateMessage.of(undelivered.letter());
-    Object message = service.keyed() ? new KeyedActors.Forward(recipient.name(), late) : late;
-    // If the successor has not been spawned yet, the message returns as another dead letter.
     for (ActorRef<?> actor : actors.keySet()) {
-      if (actor.path().name().equals(instance.name())) {
-        actor.unsafeUpcast().tell(message);
+      if (!stopping && actor.path().name().equals(undelivered.actorName())) {
+        actor.unsafeUpcast().tell(undelivered.message());
       }
     }
     return Behaviors.same();

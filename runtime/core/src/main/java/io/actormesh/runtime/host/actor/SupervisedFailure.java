@@ -1,10 +1,12 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.reply.ReplyRef;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -30,34 +32,38 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
 
   /**
    * Fails the unanswered calls that this failure affects. A call whose reply reference is in the
-   * failed message fails immediately. After a failed unstash, the other calls fail unless they are
-   * answered within the grace period. A restart alone does not fail them, because a future or
-   * another actor may still reply.
+   * failed message fails immediately. A call to which that message probably belongs fails unless it
+   * is answered within the grace period. A restart alone fails no call, because a future or another
+   * actor may still reply.
+   *
+   * @param causedByCall whether the actor was handling the message of a new call
    */
-  void failEarlierCalls(ServiceInterceptor<?> actor, Refusal refusal) {
-    Set<ReplyRef> carried = ReplyRefs.nestedIn(trigger);
-    // Pekko does not expose which unstashed message failed, so it can be that of any earlier call.
-    boolean mayHaveLostCalls = PekkoInternals.isUnstashFailure(thrown);
-    Instance<?> instance = actor.instance;
-    long nowNanos = instance.nowNanos();
-    instance.forEachCall(
+  void failEarlierCalls(ServiceInterceptor<?> actor, Refusal refusal, boolean causedByCall) {
+    List<HostedCall<?>> open = new ArrayList<>();
+    actor.instance.forEachCall(
         call -> {
-          if (!call.isAwaitingReplyFrom(actor)) {
-            return;
-          }
-          // The key of a deduplicated call can commit only with the events of the actor that began
-          // it.
-          if (carried.contains(call.replyRef())
-              || (actor.isReplaceable() && call.guard() != null)) {
-            call.fail(refusal, Outcome.IGNORED);
-            return;
-          }
-          if (restarted) {
-            call.onActorFailed(cause().getClass());
-          }
-          if (mayHaveLostCalls) {
-            call.failUnlessAnswered(refusal, nowNanos, GRACE_PERIOD.toNanos());
+          if (call.isAwaitingReplyFrom(actor)) {
+            open.add(call);
           }
         });
+    Set<ReplyRef> carried = causedByCall ? Set.of() : ReplyRefs.nestedIn(trigger);
+    // Pekko does not expose which unstashed message failed, so it can be that of any earlier call.
+    boolean suspected =
+        PekkoInternals.isUnstashFailure(thrown)
+            || (actor.isReplaceable() && !causedByCall && carried.isEmpty() && open.size() == 1);
+    for (HostedCall<?> call : open) {
+      // The key of a deduplicated call can commit only with the events of the actor that began it.
+      if ((!carried.isEmpty() && carried.contains(call.replyRef()))
+          || (actor.isReplaceable() && call.guard() != null)) {
+        call.fail(refusal, Outcome.IGNORED);
+        continue;
+      }
+      if (restarted) {
+        call.onActorFailed(cause().getClass());
+      }
+      if (suspected) {
+        call.failUnlessAnswered(refusal, actor.instance.nowNanos(), GRACE_PERIOD.toNanos());
+      }
+    }
   }
 }

@@ -6,6 +6,8 @@ import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.throttle.queue.QueuedWork;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +15,26 @@ import org.jspecify.annotations.Nullable;
  * caller, priority, size and deadline, and whether it has been accepted. {@link HostedCall} adds
  * the state transitions. It extends this class so that each call needs only one object.
  */
-abstract class AdmittedCall<C> extends QueuedWork {
+abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
+
+  /** The approximate heap size of a call with a small message. */
+  static final int MIN_MEMORY_BYTES = 1024;
 
   final InboundCall inbound;
   final OperationBinding<C> binding;
   final Instance<C> instance;
+
+  // These are the call's shares of the limits. Each is null unless it has been acquired.
+  @Nullable Share queueShare;
+  @Nullable Share queueBytesShare;
+  @Nullable Share memoryShare;
+  @Nullable Share permit;
+
+  /** The key of the entity, which is known once the message has been decoded. */
+  @Nullable String key;
+
+  /** Whether the call waits for a hot key, and has left the adaptive limit of its operation. */
+  boolean behindHotKey;
 
   private final int payloadBytes;
   private @Nullable InboundLimitedCall limitedCall;
@@ -52,6 +69,50 @@ abstract class AdmittedCall<C> extends QueuedWork {
     return inbound;
   }
 
+  @Override
+  public Object serviceHolder() {
+    return instance.service();
+  }
+
+  @Override
+  public Object operationHolder() {
+    return operation();
+  }
+
+  @Override
+  public @Nullable Object keyOrCaller() {
+    return instance.acceptsOnDelivery() ? key : Integer.valueOf(flow());
+  }
+
+  /** Returns the size that this call is charged in the memory budget. */
+  long memoryBytes() {
+    return Math.max(MIN_MEMORY_BYTES, inbound.messageBytes());
+  }
+
+  void releaseQueueCapacity() {
+    if (queueShare != null) {
+      queueShare.release(1);
+    }
+    if (queueBytesShare != null) {
+      queueBytesShare.release(payloadBytes);
+    }
+  }
+
+  void releaseMemory() {
+    if (memoryShare != null) {
+      memoryShare.release(memoryBytes());
+      memoryShare = null;
+    }
+  }
+
+  void releasePermit() {
+    if (permit != null) {
+      permit.release(1);
+      permit = null;
+    }
+  }
+
+  @Override
   public String operation() {
     return binding.name();
   }
@@ -166,7 +227,7 @@ abstract class AdmittedCall<C> extends QueuedWork {
    * downstream overload level if there is one.
    */
   LoadReport loadReport() {
-    LoadReport load = instance.loadReport();
+    LoadReport load = instance.loadReport(this);
     OverloadPropagation.Operation downstreamOverload = binding.downstreamOverload();
     return downstreamOverload.hasNothingToReport()
         ? load

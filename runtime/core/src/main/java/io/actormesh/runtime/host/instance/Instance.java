@@ -22,11 +22,10 @@ import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
 import io.actormesh.throttle.queue.AdmissionQueue;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +52,7 @@ public final class Instance<C> {
   private final InstanceLoad load;
   private final TokenIssuer tokens;
   private final InstanceAdmission<C> admission;
+  private final RunningCalls<C> running;
   private final InstanceScheduler<C> scheduler;
   private final InstanceLifecycle<C> lifecycle;
   private final ThreadOccupancy occupancy;
@@ -78,8 +78,10 @@ public final class Instance<C> {
     load = new InstanceLoad(service);
     tokens = new TokenIssuer(service, load);
     admission = new InstanceAdmission<>(service, load, observer, queue);
+    running = new RunningCalls<>(service, load, queue, admission);
     scheduler =
-        new InstanceScheduler<>(service, observer, queue, openCalls, load, tokens, admission);
+        new InstanceScheduler<>(
+            service, observer, queue, openCalls, load, tokens, admission, running);
     lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens);
     occupancy = service.host().occupancy();
     serviceId = occupancy.idOf(service.name());
@@ -97,6 +99,10 @@ public final class Instance<C> {
 
   public InstanceLifecycle<C> lifecycle() {
     return lifecycle;
+  }
+
+  public RunningCalls<C> running() {
+    return running;
   }
 
   public int id() {
@@ -169,18 +175,18 @@ public final class Instance<C> {
    * Returns the number of queued and running calls, which is used to pick the less busy instance.
    */
   public int backlog() {
-    return load.queue().calls() + load.permits().inFlight();
+    return load.queued() + load.running();
   }
 
-  LoadReport loadReport() {
-    return load.report(service.policy().throttle().shadow() ? 0 : queue.cut());
+  LoadReport loadReport(AdmittedCall<C> call) {
+    return load.report(service.policy().throttle().shadow() ? 0 : queue.cut(call));
   }
 
   /** Enqueues or rejects a call, based only on its header. May be called from any thread. */
   public void admit(InboundCall inbound, OperationBinding<C> operation) {
     Refusal unavailable = checkAvailable();
     if (unavailable == null && operation.isStreaming()) {
-      unavailable = checkStreamLimit();
+      unavailable = streams.checkLimit(id, operation.name());
     }
     HostedCall<C> call = new HostedCall<>(inbound, operation, this);
     long now = nowNanos();
@@ -192,7 +198,7 @@ public final class Instance<C> {
     }
     observer.onRejected(refusal.reason(), inbound.priority());
     traceRejected(inbound, now - inbound.arrivedNanos(), refusal);
-    RefusalMessages.reject(inbound, refusal, loadReport());
+    RefusalMessages.reject(inbound, refusal, loadReport(call));
   }
 
   private @Nullable Refusal tryAdmit(HostedCall<C> call, long now) {
@@ -235,13 +241,6 @@ public final class Instance<C> {
     tokens.onQueued(call, now);
   }
 
-  private @Nullable Refusal checkStreamLimit() {
-    int maxStreams = service.policy().throttle().instanceStreams();
-    return streams.openCount() < maxStreams
-        ? null
-        : RefusalMessages.tooManyStreams(service.name(), id, maxStreams);
-  }
-
   private @Nullable Refusal checkAvailable() {
     if (service.draining()) {
       return RefusalMessages.draining(service.name());
@@ -254,8 +253,8 @@ public final class Instance<C> {
   /** Releases the resources of a call that left the queue without running. */
   void onRemovedFromQueue(HostedCall<C> call, RefusalReason reason) {
     admission.onStaleEntryAdded();
-    admission.releaseMemory(call);
-    load.queue().remove(call.payloadBytes());
+    call.releaseMemory();
+    call.releaseQueueCapacity();
     openCalls.remove(call);
     boolean expired = call.state() == CallState.EXPIRED;
     long now = nowNanos();
@@ -269,12 +268,10 @@ public final class Instance<C> {
    * call.
    */
   void onCallFinished(HostedCall<C> call, Outcome outcome) {
-    admission.releaseMemory(call);
     openCalls.remove(call);
     long now = nowNanos();
-    queue.release(call, outcome, now);
     service.limits().release(call, outcome, now);
-    load.permits().release(Work.ONE, outcome, call.startedNanos(), now);
+    running.release(call, outcome, now);
     tokens.issue();
   }
 
@@ -311,34 +308,26 @@ public final class Instance<C> {
     return new InstanceStatus(
         id,
         lifecycle.state(),
-        load.permits().inFlight(),
-        load.queue().calls(),
-        load.queue().bytes(),
+        load.running(),
+        load.queued(),
+        load.queueBytes().used(),
         Duration.ofNanos(load.queueAgeNanos()),
         load.utilizationPermille(),
         streams.openCount(),
         lifecycle.restarts(),
         scheduler.unanswered(),
-        // The overload level is updated only when calls arrive, so it can be stale. An instance
-        // without calls therefore reports 0.
-        backlog() == 0 ? 0 : loadReport().overloadLevel(),
+        service.policy().throttle().shadow() ? 0 : queue.cut(),
         limits(),
         hardLimits(),
         actors);
   }
 
   private List<HardLimitUsage> hardLimits() {
-    ServicePolicy.Throttle throttle = service.policy().throttle();
     List<HardLimitUsage> limits = new ArrayList<>();
-    Collections.addAll(
-        limits,
-        new HardLimitUsage(
-            load.permits().name(), load.permits().limit(), load.permits().inFlight()),
-        new HardLimitUsage(RefusalMessages.QUEUE, throttle.queue(), load.queue().calls()),
-        new HardLimitUsage(
-            RefusalMessages.QUEUE_BYTES, throttle.queueBytes(), load.queue().bytes()),
-        new HardLimitUsage(
-            RefusalMessages.STREAMS, throttle.instanceStreams(), streams.openCount()));
+    for (SharedLimit limit :
+        List.of(load.permits(), load.queue(), load.queueBytes(), streams.limit())) {
+      limits.add(HardLimitUsage.of(limit));
+    }
 
     BlockingPool pool =
         reportsPool ? service.host().dispatchers().blockingPool(service.name()) : null;

@@ -6,6 +6,7 @@ import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryBudget.Ceiling;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
@@ -13,6 +14,8 @@ import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.queue.AdmissionQueue;
+import io.actormesh.throttle.share.LimitHolder;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +32,13 @@ final class InstanceAdmission<C> {
   private static final int EXTRA_STALE_ENTRIES = 64;
 
   /**
-   * The maximum size of a message that is exempt from the memory budget. Such small messages are
-   * bounded only by the queue limits.
+   * The number of calls up to which an instance's small messages are exempt from the memory budget.
+   * All instances share the budget's counter, so updating it for every call would be slow.
    */
-  private static final int MAX_UNTRACKED_BYTES = 1024;
+  private static final int MAX_EXEMPT_CALLS = 512;
+
+  /** The length at which a queue with the default limit is treated as a sign of overload. */
+  private static final int LONG_QUEUE = 1024;
 
   private static final int SMALL_MESSAGE_BYTES = 32 * 1024;
 
@@ -72,57 +78,79 @@ final class InstanceAdmission<C> {
     ServicePolicy.Throttle throttle = policy.throttle();
     if (queue.tryAdmit(call, nowNanos) instanceof Refused refused) {
       if (!throttle.shadow()) {
-        return RefusalMessages.overloaded(refused, load.retryAfterMillis());
+        LimitHolder holder =
+            new LimitHolder(
+                refused.limit(),
+                refused.value(),
+                service.name(),
+                call.operation(),
+                "",
+                queue.inFlight(call));
+        service.host().observer().onLimitHeld(holder);
+        return RefusalMessages.overloaded(refused, holder.path(), load.retryAfterMillis());
       }
       observer.onShadowRejected(inbound.priority());
       queue.admitAnyway(call, nowNanos);
     }
-    Refusal rejection = tryReserveQueueCapacity(inbound, throttle);
-    if (rejection == null && !tryReserveMemory(inbound)) {
-      load.queue().remove(inbound.payloadBytes());
-      rejection = RefusalMessages.outOfMemory(service.host().memory(), load.retryAfterMillis());
+    Refusal rejection = tryReserveQueueCapacity(call, throttle, nowNanos);
+    if (rejection != null || (load.queued() > LONG_QUEUE && load.queue().isDefault())) {
+      queue.markSaturated(call);
+    }
+    if (rejection == null) {
+      rejection = tryReserveMemory(call);
     }
     if (rejection != null) {
-      queue.markSaturated(call);
+      call.releaseQueueCapacity();
       queue.release(call, Outcome.UNUSED, nowNanos);
     }
     return rejection;
   }
 
   private @Nullable Refusal tryReserveQueueCapacity(
-      InboundCall call, ServicePolicy.Throttle throttle) {
+      HostedCall<C> call, ServicePolicy.Throttle throttle, long nowNanos) {
     // Expired calls are unlinked only when the actor dequeues them, so they would accumulate
     // without bound behind a handler that never returns.
     if (staleEntries.get() > throttle.queue() + EXTRA_STALE_ENTRIES) {
-      return queueFull(RefusalReason.QUEUE_FULL, throttle.queue());
+      return queueFull(RefusalReason.QUEUE_FULL, throttle.queue(), "");
     }
     int limit =
-        call.priority() == Priority.SHEDDABLE
+        call.inbound().priority() == Priority.SHEDDABLE
             ? ConcurrencyLimiter.forAll(throttle.queue())
             : throttle.queue();
-    return switch (load.queue().tryAdd(call.payloadBytes(), limit, throttle.queueBytes())) {
-      case ADDED -> null;
-      case TOO_MANY_CALLS -> queueFull(RefusalReason.QUEUE_FULL, limit);
-      case TOO_MANY_BYTES -> queueFull(RefusalReason.BYTES_FULL, throttle.queueBytes());
-    };
-  }
-
-  private boolean tryReserveMemory(InboundCall call) {
-    int bytes = call.messageBytes();
-    Ceiling ceiling = bytes > SMALL_MESSAGE_BYTES ? Ceiling.LARGE : Ceiling.FULL;
-    return bytes <= MAX_UNTRACKED_BYTES || service.host().memory().tryReserve(bytes, 0, ceiling);
-  }
-
-  /** Releases the memory that an admitted call reserved from the node's budget. */
-  void releaseMemory(HostedCall<C> call) {
-    int bytes = call.inbound().messageBytes();
-    if (bytes > MAX_UNTRACKED_BYTES) {
-      service.host().memory().release(bytes);
+    call.queueShare = load.queue().tryAcquire(call, 1, limit, nowNanos);
+    if (call.queueShare == null) {
+      return queueFull(RefusalReason.QUEUE_FULL, limit, load.queue().reportRejection(nowNanos));
     }
+    SharedLimit bytes = load.queueBytes();
+    call.queueBytesShare =
+        bytes.tryAcquire(call, call.payloadBytes(), throttle.queueBytes(), nowNanos);
+    if (call.queueBytesShare == null) {
+      call.queueBytesShare = bytes.tryAcquireOversized(call, call.payloadBytes(), 0);
+    }
+    return call.queueBytesShare == null
+        ? queueFull(
+            RefusalReason.BYTES_FULL, throttle.queueBytes(), bytes.reportRejection(nowNanos))
+        : null;
   }
 
-  private Refusal queueFull(RefusalReason reason, long limit) {
-    return RefusalMessages.queueFull(reason, limit, load.retryAfterMillis());
+  /** Charges a call to the node's memory budget. Returns null on success, or the rejection. */
+  @Nullable Refusal tryReserveMemory(HostedCall<C> call) {
+    long bytes = call.memoryBytes();
+    if (bytes <= AdmittedCall.MIN_MEMORY_BYTES
+        && load.queued() + load.running() <= MAX_EXEMPT_CALLS) {
+      return null;
+    }
+    MemoryBudget budget = service.host().memory();
+    call.memoryShare =
+        budget.tryReserve(
+            call, bytes, 0, bytes > SMALL_MESSAGE_BYTES ? Ceiling.LARGE : Ceiling.FULL);
+    return call.memoryShare == null
+        ? RefusalMessages.outOfMemory(budget, load.retryAfterMillis())
+        : null;
+  }
+
+  private Refusal queueFull(RefusalReason reason, long limit, String holder) {
+    return RefusalMessages.queueFull(reason, limit, holder, load.retryAfterMillis());
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.LoadReport;
-import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.FixedLimit;
+import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.policy.ServicePolicy.Throttle;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 
 /** Tracks the queued and running calls of an instance. This class is thread-safe. */
@@ -13,33 +15,53 @@ final class InstanceLoad {
   private static final Duration MAX_RETRY_AFTER = Duration.ofSeconds(5);
 
   private final ServiceContext service;
-  private final QueueGauge queue = new QueueGauge();
-  private final ConcurrencyLimiter permits;
+  private final SharedLimit queue;
+  private final SharedLimit queueBytes;
+  private final SharedLimit permits;
   private final UtilizationMeter utilization;
   private volatile long lastQueueTimeNanos;
   private volatile long oldestArrivedNanos;
 
   InstanceLoad(ServiceContext service) {
     this.service = service;
-    this.permits =
-        new ConcurrencyLimiter(
-            "throttle.instance-in-flight",
-            new FixedLimit(() -> service.policy().throttle().instanceInFlight()));
+    DefaultLimits defaults = DefaultLimits.JVM;
+    queue = service.newLimit(RefusalMessages.QUEUE, Throttle::queue, defaults.calls());
+    queueBytes =
+        service.newLimit(RefusalMessages.QUEUE_BYTES, Throttle::queueBytes, defaults.callBytes());
+    permits =
+        service.newLimit(
+            "throttle.instance-in-flight", Throttle::instanceInFlight, defaults.calls());
     this.utilization = new UtilizationMeter(nowNanos());
   }
 
-  QueueGauge queue() {
+  SharedLimit queue() {
     return queue;
   }
 
+  SharedLimit queueBytes() {
+    return queueBytes;
+  }
+
+  int queued() {
+    return (int) queue.used();
+  }
+
+  int running() {
+    return (int) permits.used();
+  }
+
+  int freePermits() {
+    return (int) (permits.limit() - permits.used());
+  }
+
   /** Returns the concurrency limiter. Each started call holds one permit until it finishes. */
-  ConcurrencyLimiter permits() {
+  SharedLimit permits() {
     return permits;
   }
 
   /** Records that a call was added to the queue. */
   void onQueued(long arrivedNanos) {
-    if (queue.calls() == 1) {
+    if (queued() == 1) {
       oldestArrivedNanos = arrivedNanos;
     }
   }
@@ -84,7 +106,7 @@ final class InstanceLoad {
    * one sweep interval.
    */
   long queueAgeNanos() {
-    return queue.calls() == 0 ? 0 : Math.max(0, nowNanos() - oldestArrivedNanos);
+    return queued() == 0 ? 0 : Math.max(0, nowNanos() - oldestArrivedNanos);
   }
 
   /**
@@ -94,8 +116,7 @@ final class InstanceLoad {
    */
   LoadReport report(int overloadLevel) {
     int ageMicros = (int) Math.min(Integer.MAX_VALUE, queueAgeNanos() / 1000);
-    return new LoadReport(
-        permits.inFlight(), queue.calls(), ageMicros, utilization.permille(), overloadLevel);
+    return new LoadReport(running(), queued(), ageMicros, utilization.permille(), overloadLevel);
   }
 
   private long nowNanos() {

@@ -4,10 +4,9 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.tracing.Tracing;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
 import io.actormesh.throttle.queue.AdmissionQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,7 @@ public final class InstanceScheduler<C> {
   private final InstanceLoad load;
   private final TokenIssuer tokens;
   private final InstanceAdmission<C> admission;
+  private final RunningCalls<C> running;
   private final AtomicLong unanswered = new AtomicLong();
 
   InstanceScheduler(
@@ -35,7 +35,9 @@ public final class InstanceScheduler<C> {
       InstanceCalls<C> openCalls,
       InstanceLoad load,
       TokenIssuer tokens,
-      InstanceAdmission<C> admission) {
+      InstanceAdmission<C> admission,
+      RunningCalls<C> running) {
+    this.running = running;
     this.service = service;
     this.observer = observer;
     this.queue = queue;
@@ -70,19 +72,11 @@ public final class InstanceScheduler<C> {
    * before running the call.
    */
   public @Nullable HostedCall<C> claimAnother() {
-    return load.queue().calls() == 0 ? null : claimNext();
+    return load.queued() == 0 ? null : claimNext();
   }
 
   private @Nullable HostedCall<C> claimNext() {
-    long now = nowNanos();
-    if (!load.permits().tryAcquire(Work.ONE, now).admitted()) {
-      return null;
-    }
-    HostedCall<C> call = startNext(now);
-    if (call == null) {
-      load.permits().release(Work.ONE, Outcome.UNUSED, now, now);
-    }
-    return call;
+    return load.freePermits() > 0 ? startNext(nowNanos()) : null;
   }
 
   private @Nullable HostedCall<C> startNext(long now) {
@@ -91,7 +85,9 @@ public final class InstanceScheduler<C> {
     boolean newestFirst = service.policy().throttle().newestFirst();
     shedSurplus();
     while ((call = queue.take(newestFirst, now)) != null) {
-      if (call.isExpired(now) ? DeadlineSweep.expire(call) : rejectIfLate(call, now)) {
+      if (call.ended()
+          || (call.isExpired(now) ? DeadlineSweep.expire(call) : rejectIfLate(call, now))
+          || rejectWithoutPermit(call, now)) {
         admission.onStaleEntryRemoved();
         continue;
       }
@@ -102,9 +98,18 @@ public final class InstanceScheduler<C> {
         onStarted(call, now);
         return call;
       }
+      call.releasePermit();
       admission.onStaleEntryRemoved();
     }
     return null;
+  }
+
+  private boolean rejectWithoutPermit(HostedCall<C> call, long now) {
+    Refusal refusal = running.tryAcquire(call, now);
+    if (refusal != null) {
+      call.rejectIfQueued(CallState.REJECTED, refusal);
+    }
+    return refusal != null;
   }
 
   /**
@@ -114,7 +119,7 @@ public final class InstanceScheduler<C> {
   private void shedSurplus() {
     HostedCall<C> call;
     while (!service.policy().throttle().shadow() && (call = queue.takeSurplus()) != null) {
-      int limit = queue.limit(call.priorityClass());
+      int limit = queue.limit(call);
       call.rejectIfQueued(
           CallState.REJECTED, RefusalMessages.surplus(limit, load.retryAfterMillis()));
       admission.onStaleEntryRemoved();
@@ -130,12 +135,11 @@ public final class InstanceScheduler<C> {
         && !service.policy().throttle().shadow()
         && call.rejectIfQueued(
             CallState.EXPIRED,
-            RefusalMessages.insufficientTime(
-                queue.limit(call.priorityClass()), load.retryAfterMillis()));
+            RefusalMessages.insufficientTime(queue.limit(call), load.retryAfterMillis()));
   }
 
   private void onStarted(HostedCall<C> call, long now) {
-    load.queue().remove(call.payloadBytes());
+    call.releaseQueueCapacity();
     long queueTimeNanos = now - call.arrivedNanos();
     load.recordQueueTime(queueTimeNanos);
     observer.onStarted(queueTimeNanos);
@@ -183,7 +187,7 @@ public final class InstanceScheduler<C> {
    * only by the sweeper's thread.
    */
   public boolean sweep(long now) {
-    if (load.queue().calls() == 0 && load.permits().inFlight() == 0) {
+    if (load.queued() == 0 && load.running() == 0) {
       window().close();
       return false;
     }

@@ -3,14 +3,21 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.actor.ExceptionLog;
+import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
+import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -24,17 +31,36 @@ public final class InstanceStreams {
 
   private final ServiceContext service;
   private final InstanceObserver observer;
-  private final Set<HostedStream> open = ConcurrentHashMap.newKeySet();
+  private final Map<HostedStream, Share> open = new ConcurrentHashMap<>();
+  private final SharedLimit limit;
   private volatile boolean terminating;
 
   InstanceStreams(ServiceContext service, InstanceObserver observer) {
     this.service = service;
     this.observer = observer;
+    this.limit =
+        service.newLimit(
+            RefusalMessages.STREAMS,
+            ServicePolicy.Throttle::instanceStreams,
+            DefaultLimits.INSTANCE_STREAMS);
+  }
+
+  SharedLimit limit() {
+    return limit;
+  }
+
+  /** Returns the rejection for a streaming call if its operation may open no further stream. */
+  @Nullable Refusal checkLimit(int instance, String operation) {
+    long now = service.host().ticker().nowNanos();
+    return limit.admits(Claimant.of(service.name(), operation, null), now)
+        ? null
+        : RefusalMessages.tooManyStreams(
+            service.name(), instance, limit.limit(), limit.reportRejection(now));
   }
 
   /** Opens the reply stream of a call to the given operation. */
   public HostedStream openReplyStream(String operation) {
-    HostedStream stream = openStream("the reply of " + service.name() + "/" + operation, true);
+    HostedStream stream = openStream("the reply of ", operation, true);
     if (terminating) {
       stream.lifecycle().abort(drainingFailure());
     }
@@ -43,7 +69,7 @@ public final class InstanceStreams {
 
   /** Opens the request stream of a call to the given operation. */
   HostedStream openRequestStream(String operation) {
-    return openStream("the stream sent to " + service.name() + "/" + operation, false);
+    return openStream("the stream sent to ", operation, false);
   }
 
   /** Returns the source from which the service reads a request stream. */
@@ -63,9 +89,10 @@ public final class InstanceStreams {
                 List.of()));
   }
 
-  private HostedStream openStream(String name, boolean reply) {
+  private HostedStream openStream(String kind, String operation, boolean reply) {
+    String name = kind + service.name() + "/" + operation;
     HostedStream stream = new HostedStream(name, reply, this, service.host().streams());
-    open.add(stream);
+    open.put(stream, limit.acquire(Claimant.of(service.name(), operation, null), 1));
     observer.onStreamOpened();
     return stream;
   }
@@ -93,7 +120,10 @@ public final class InstanceStreams {
   }
 
   void onEnded(HostedStream stream, @Nullable StreamFault fault) {
-    open.remove(stream);
+    Share share = open.remove(stream);
+    if (share != null) {
+      share.release(1);
+    }
     observer.onStreamEnded(fault);
   }
 
@@ -107,7 +137,7 @@ public final class InstanceStreams {
    */
   public void terminate() {
     terminating = true;
-    for (HostedStream stream : open) {
+    for (HostedStream stream : open.keySet()) {
       if (stream.isReply() || stream.detached()) {
         stream.lifecycle().abort(drainingFailure());
       }

@@ -82,7 +82,7 @@ final class TokenIssuer {
 
   /** Returns the number of queued calls for which a permit is available. */
   int runnableCalls() {
-    return Math.min(load.queue().calls(), load.permits().free());
+    return Math.min(load.queued(), load.freePermits());
   }
 
   /** Issues one token if more calls can run than there are outstanding tokens. */

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of the calls of each key. Finished calls remain in the table until a sweep removes them.
@@ -55,6 +56,15 @@ final class CallsByKey<K, V> {
   boolean hasAtLeast(K key, int minCalls) {
     Deque<V> calls = byKey.get(key);
     return calls != null && calls.size() >= minCalls && removeFinished(key, calls) >= minCalls;
+  }
+
+  /** Returns a key's oldest unfinished call and all later calls, or null if the key is unknown. */
+  @Nullable Deque<V> fromOldestUnfinished(K key) {
+    Deque<V> calls = byKey.get(key);
+    while (calls != null && !calls.isEmpty() && isFinished.test(key, calls.getFirst())) {
+      calls.removeFirst();
+    }
+    return calls;
   }
 
   /** Returns the calls of a key, oldest first. */

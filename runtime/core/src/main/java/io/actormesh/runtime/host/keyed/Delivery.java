@@ -24,8 +24,12 @@ final class Delivery<C> implements DeadLetterSuppression {
   private @Nullable C message;
   private volatile boolean started;
 
+  /** The time at which the call left the instance's queue. */
+  final long startedNanos;
+
   Delivery(HostedCall<C> call, C message) {
     this.call = call;
+    this.startedNanos = call.startedNanos();
     this.message = message;
   }
 

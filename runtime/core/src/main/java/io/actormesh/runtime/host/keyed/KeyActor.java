@@ -1,9 +1,12 @@
 package io.actormesh.runtime.host.keyed;
 
 import io.actormesh.runtime.host.actor.RestartBackoff;
+import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.HostedStream;
+import io.actormesh.runtime.host.instance.RunningCalls;
 import io.actormesh.runtime.link.Refusal;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -73,6 +76,15 @@ final class KeyActor<C> {
   /** Returns whether this entity has at least {@code maxCalls} unfinished calls. */
   boolean isFull(int maxCalls) {
     return calls.hasAtLeast(this, maxCalls);
+  }
+
+  /** Charges a new call to this key. Returns null on success, or the rejection. */
+  @Nullable Refusal tryCharge(RunningCalls<C> running, HostedCall<C> call, long nowNanos) {
+    Deque<Delivery<C>> pending = calls.fromOldestUnfinished(this);
+    return pending == null || pending.isEmpty()
+        ? running.tryChargeKey(call, key, 0, 0, nowNanos)
+        : running.tryChargeKey(
+            call, key, pending.size(), nowNanos - pending.getFirst().startedNanos, nowNanos);
   }
 
   void add(Delivery<C> delivery, long nowNanos) {

@@ -51,6 +51,11 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
       call.fail(RefusalMessages.leaseNotHeld(instance.service()), Limiter.Outcome.IGNORED);
       return Behaviors.same();
     }
+    Refusal tooLate = instance.running().checkTimeLeft(call);
+    if (tooLate != null) {
+      call.fail(tooLate, Limiter.Outcome.DROPPED);
+      return Behaviors.same();
+    }
     return start(delivery, context, target);
   }
 

@@ -267,17 +267,22 @@ public final class KeyedActors<C> {
     }
     if (suspensions.isSuspended(key)) {
       if (!suspensions.tryHold(key, delivery, settings.callsPerKey())) {
-        reject(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
+        reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
       }
       return;
     }
     KeyActor<C> actor =
         actors.computeIfAbsent(key, newKey -> new KeyActor<>(newKey, partition, calls, now));
     if (actor.isFull(settings.callsPerKey())) {
-      reject(call, RefusalMessages.keyBusy(instance.service(), key, settings.callsPerKey()));
+      reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
       return;
     }
     if (rejectedDuringBackoff(actor, call, now)) {
+      return;
+    }
+    Refusal overShare = actor.tryCharge(instance.running(), call, now);
+    if (overShare != null) {
+      reject(call, overShare);
       return;
     }
     if (call.oneWay()) {

@@ -10,6 +10,7 @@ import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
+import io.actormesh.throttle.share.SharedLimit;
 import org.apache.pekko.actor.ActorInitializationException;
 
 /**
@@ -21,7 +22,7 @@ public final class RefusalMessages {
   public static final String QUEUE = "throttle.queue";
   public static final String QUEUE_BYTES = "throttle.queue-bytes";
   public static final String STREAMS = "throttle.instance-streams";
-  static final String CALLS_PER_KEY = "keyed.calls-per-key";
+  public static final String CALLS_PER_KEY = "keyed.calls-per-key";
 
   private RefusalMessages() {}
 
@@ -62,12 +63,13 @@ public final class RefusalMessages {
         RefusalReason.INSTANCE_GONE, service + " is unhealthy on this node: " + detail);
   }
 
-  public static Refusal queueFull(RefusalReason reason, long limit, long retryAfterMillis) {
+  public static Refusal queueFull(
+      RefusalReason reason, long limit, String holder, long retryAfterMillis) {
     boolean isCallLimit = reason == RefusalReason.QUEUE_FULL;
     String unit = isCallLimit ? " calls" : " bytes";
     return new Refusal(
             reason,
-            "the instance's queue is full (limit: " + limit + unit + ")",
+            "the instance's queue is full (limit: " + limit + unit + ")" + holder,
             retryAfterMillis,
             false)
         .withLimit(isCallLimit ? QUEUE : QUEUE_BYTES, limit);
@@ -77,18 +79,21 @@ public final class RefusalMessages {
     return new Refusal(
             RefusalReason.BYTES_FULL,
             "the messages of queued and running calls have exhausted the node's memory budget "
-                + budget.name(),
+                + budget.name()
+                + budget.reportRejection(),
             retryAfterMillis,
             false)
         .withLimit("memory." + budget.name(), budget.limit());
   }
 
-  public static Refusal overloaded(Refused refused, long minRetryAfterMillis) {
+  public static Refusal overloaded(Refused refused, String operation, long minRetryAfterMillis) {
     return new Refusal(
             RefusalReason.OVERLOADED,
             "the instance is overloaded and has reached its limit of "
                 + refused.value()
-                + " concurrent calls of this priority ("
+                + " concurrent calls of this priority to "
+                + operation
+                + " ("
                 + refused.limit()
                 + ")",
             Math.max(minRetryAfterMillis, refused.retryAfter().toMillis()),
@@ -112,6 +117,20 @@ public final class RefusalMessages {
         .withLimit(new LimitReached(refused.limit(), refused.value(), isRateLimit));
   }
 
+  public static Refusal permitsHeld(SharedLimit permits, long retryAfterMillis, long nowNanos) {
+    return new Refusal(
+            RefusalReason.OVERLOADED,
+            "the call exceeds its share of the instance's "
+                + permits.limit()
+                + " running calls ("
+                + permits.name()
+                + ")"
+                + permits.reportRejection(nowNanos),
+            retryAfterMillis,
+            false)
+        .withLimit(permits.name(), permits.limit());
+  }
+
   public static Refusal surplus(int limit, long retryAfterMillis) {
     return overloaded(
         "the instance is overloaded and is shedding queued calls that it cannot process in time",
@@ -131,7 +150,8 @@ public final class RefusalMessages {
         .withLimit(Instance.OVERLOAD, limit);
   }
 
-  public static Refusal tooManyStreams(String service, int instance, int maxStreams) {
+  public static Refusal tooManyStreams(
+      String service, int instance, long maxStreams, String holder) {
     return Refusal.of(
             RefusalReason.TOO_MANY_STREAMS,
             "instance "
@@ -140,7 +160,8 @@ public final class RefusalMessages {
                 + service
                 + " has reached the limit of "
                 + maxStreams
-                + " open streams (throttle.instance-streams)")
+                + " open streams (throttle.instance-streams)"
+                + holder)
         .withLimit(STREAMS, maxStreams);
   }
 

@@ -49,6 +49,9 @@ public final class StreamTable {
      * @param asWriter whether this side would have been the writer of the stream
      */
     boolean mayHaveExisted(long id, boolean asWriter);
+
+    /** Called when one direction of a call's streams has ended. */
+    default void onStreamClosed(long id) {}
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(StreamTable.class);
@@ -78,6 +81,10 @@ public final class StreamTable {
 
   public boolean isEmpty() {
     return writers.isEmpty() && readers.isEmpty();
+  }
+
+  public boolean contains(long id) {
+    return writers.containsKey(key(id)) || readers.containsKey(key(id));
   }
 
   public boolean isFull() {
@@ -239,11 +246,13 @@ public final class StreamTable {
 
   void onStreamClosed(StreamWriter stream, @Nullable StreamFault fault) {
     writers.remove(key(stream.id()));
+    owner.onStreamClosed(stream.id());
     observer().onStreamEnded(true, fault);
   }
 
   void onStreamClosed(StreamReader stream, @Nullable StreamFault fault) {
     readers.remove(key(stream.id()));
+    owner.onStreamClosed(stream.id());
     observer().onStreamEnded(false, fault);
   }
 

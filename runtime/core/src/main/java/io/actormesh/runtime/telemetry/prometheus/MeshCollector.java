@@ -33,6 +33,7 @@ final class MeshCollector implements MultiCollector {
     families.addAll(HostFamilies.of(metrics.instances(), metrics.hostRejections()));
     families.addAll(ServedFamilies.of(metrics.sources().read(MetricSource.SERVER_LIMITS)));
     families.add(ServedFamilies.denied(metrics.access()));
+    families.add(ServedFamilies.holders(metrics.limitHolders().recent()));
     InfoFamily info = new InfoFamily();
     metrics.sources().read(MetricSource.INSTANCE_ATTRIBUTES).forEach(info::add);
     families.add(info);

@@ -5,6 +5,7 @@ import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.ServedLimitsSnapshot;
 import io.actormesh.runtime.telemetry.prometheus.MetricFamily.Counter;
 import io.actormesh.runtime.telemetry.prometheus.MetricFamily.Gauge;
+import io.actormesh.throttle.share.LimitHolder;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 
@@ -61,5 +62,26 @@ final class ServedFamilies {
                         "dry_run", Boolean.toString(denied.dryRun())),
                     count));
     return family;
+  }
+
+  static MetricFamily holders(List<LimitHolder> holders) {
+    Gauge held =
+        new Gauge(
+            "mesh_limit_held",
+            "Amount that the largest holder held of a limit that rejected work in the last minute.");
+    for (LimitHolder holder : holders) {
+      held.add(
+          Labels.of(
+              "limit",
+              holder.limit(),
+              "service",
+              holder.service(),
+              "operation",
+              holder.operation(),
+              "key",
+              holder.key()),
+          holder.held());
+    }
+    return held;
   }
 }

@@ -72,6 +72,7 @@ public final class ApplicationRoutes {
       ActorSystem<?> system,
       List<Route> routes,
       IngressSettings settings,
+      int maxInFlight,
       OpenStreams streams,
       Ticker ticker) {
     this.environment =
@@ -82,9 +83,7 @@ public final class ApplicationRoutes {
             ticker,
             new RouteResponses(system, settings, streams, ticker),
             new RouteFailures(settings));
-    this.queued =
-        new ConcurrencyLimiter(
-            "ingress.max-in-flight", new FixedLimit(settings.requests().maxInFlight()));
+    this.queued = new ConcurrencyLimiter("ingress.max-in-flight", new FixedLimit(maxInFlight));
     Route combined = routes.stream().reduce(Route::orElse).orElseThrow();
     Route all =
         system.settings().config().getBoolean(TRANSPARENT_HEAD)

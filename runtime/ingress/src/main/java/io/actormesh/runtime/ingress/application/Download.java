@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.connection.UnreadResponse;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.stream.OpenStreams;
 import io.actormesh.runtime.telemetry.StreamEnd;
+import io.actormesh.throttle.share.Share;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.stream.Attributes;
@@ -35,6 +36,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   private final RouteObserver observer;
   private final RequestClient client;
   private final OpenStreams streams;
+  private final Share permit;
   private final OptionalLong length;
   private final TransferAllowance allowance;
   private final Runnable onAbandoned;
@@ -51,6 +53,10 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
     this.length = length;
     this.allowance = allowance;
     this.onAbandoned = onAbandoned;
+    this.permit =
+        exchange.request.method().isSafe()
+            ? streams.acquire(exchange)
+            : streams.acquireForResponse(exchange);
   }
 
   /**
@@ -68,7 +74,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
       TransferAllowance allowance,
       Runnable onAbandoned) {
     Download download = new Download(exchange, streams, length, allowance, onAbandoned);
-    streams.acquire();
+
     download.observer.streamBegin();
     download.client.awaitReader(download);
     return download;
@@ -82,7 +88,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
 
   private void end(StreamEnd outcome) {
     if (ended.compareAndSet(false, true)) {
-      streams.release();
+      streams.release(permit);
       observer.streamEnd(outcome);
     }
   }

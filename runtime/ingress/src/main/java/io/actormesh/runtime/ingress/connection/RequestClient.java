@@ -30,6 +30,7 @@ public final class RequestClient {
   private @Nullable String contentType;
 
   private volatile boolean timeoutDisabled;
+  private volatile boolean abortsOnHalfClose;
 
   private final ScheduledExecutorService loop;
   private boolean grpc;
@@ -125,6 +126,15 @@ public final class RequestClient {
   /** Disables the server's request timeout, because the handler enforces a timeout itself. */
   public void disableTimeout() {
     timeoutDisabled = true;
+  }
+
+  /** Treats the end of an HTTP/1.1 client's input as a disconnect, which it nearly always is. */
+  public void abortOnHalfClose() {
+    abortsOnHalfClose = true;
+  }
+
+  public boolean abortsOnHalfClose() {
+    return abortsOnHalfClose;
   }
 
   public boolean isTimeoutDisabled() {

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.memory.DefaultLimits;
 
 /**
  * The limits on HTTP/2 frames.
@@ -25,15 +26,19 @@ public record FrameLimits(
    * Returns the frame limits for the given request limits. The header block limit is far above the
    * URI and header limits, so that most oversized requests still get a response that names the
    * exceeded limit.
+   *
+   * @param capacity the number of requests and streams that the ingress admits
    */
   public static FrameLimits of(
-      IngressSecurity.Limits limits, int maxStreams, IngressWiring wiring) {
+      IngressSecurity.Limits limits, int maxStreams, int capacity, IngressWiring wiring) {
     // Raise the budget with the stream limit, so that a client can reset all its streams at once.
     int furtherResets = FrameScanner.RESET_COST * Math.max(0, maxStreams - DEFAULT_MAX_STREAMS);
     return new FrameLimits(
         limits.controlFrames() + furtherResets,
         limits.uri() + 4 * limits.headerBytes(),
-        maxStreams,
+        // A client queues the calls that exceed this limit, even behind those of a service that
+        // hangs.
+        maxStreams == DefaultLimits.AUTO ? Math.max(DEFAULT_MAX_STREAMS, capacity) : maxStreams,
         wiring.ticker(),
         wiring.observer());
   }

@@ -54,6 +54,9 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
    */
   private static final long PARTIAL_REQUEST_TIMEOUT_MILLIS = 1000;
 
+  /** How long a client that has only half-closed its connection can wait for a proxied response. */
+  private static final long HALF_CLOSE_GRACE_MILLIS = 1000;
+
   /** The URI that Netty's decoder substitutes for a request line that it cannot parse. */
   private static final String UNPARSABLE_URI = "/bad-request";
 
@@ -444,6 +447,19 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     }
     if (writer == null || writer.isStreaming()) {
       var unused = context.close();
+    } else {
+      var unused =
+          context
+              .executor()
+              .schedule(this::abortIfUnanswered, HALF_CLOSE_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void abortIfUnanswered() {
+    if (writer != null
+        && writer.requestClient().abortsOnHalfClose()
+        && (!writer.isStarted() || writer.isStreaming())) {
+      var unused = context().close();
     }
   }
 

@@ -42,6 +42,8 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   /** The minimum age of a gRPC call whose cancellation does not count as a rapid reset. */
   private static final long MIN_CANCEL_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
+  private static final long MIN_HTTP_CANCEL_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** The time that a gRPC client has to end its request after it has received the status. */
   private static final long RESET_DELAY_MILLIS = 1000;
 
@@ -135,9 +137,10 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     }
     String contentType = toStringOrNull(request.get(HttpHeaderNames.CONTENT_TYPE));
     writer.requestClient().setContentType(contentType);
+    dispatchedNanos = connection.context().frames().ticker().nowNanos();
     if (GrpcHeaders.isGrpc(contentType)) {
       writer.requestClient().setGrpc(true);
-      dispatchedNanos = connection.context().frames().ticker().nowNanos();
+
       requests.enableKeepAlive();
     }
     try {
@@ -165,13 +168,14 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   }
 
   /**
-   * Refunds the cost of the client's reset if it cancels a gRPC call. A gRPC client resets every
-   * call whose deadline expires, and must not lose its connection because a service is slow.
+   * Refunds the cost of the client's reset if it cancels a request that has waited. A client resets
+   * every request that times out, and must not lose its connection because a service is slow.
    */
   void onReset() {
-    if (writer.requestClient().isGrpc()
-        && connection.context().frames().ticker().nowNanos() - dispatchedNanos
-            >= MIN_CANCEL_AGE_NANOS) {
+    long minAgeNanos =
+        writer.requestClient().isGrpc() ? MIN_CANCEL_AGE_NANOS : MIN_HTTP_CANCEL_AGE_NANOS;
+    if (head == null
+        && connection.context().frames().ticker().nowNanos() - dispatchedNanos >= minAgeNanos) {
       connection.onResponseBytes(0);
     }
   }

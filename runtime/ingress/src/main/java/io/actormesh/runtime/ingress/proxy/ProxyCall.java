@@ -59,6 +59,7 @@ final class ProxyCall implements ProxyRequestBody.Listener {
   CompletionStage<HttpResponse> start() {
     RequestClient client = request.client();
     client.disableTimeout();
+    client.abortOnHalfClose();
     Publisher<ByteString> source = client.body();
     if (source == null && client.trailers().isEmpty()) {
       send(strictBody(), null);
@@ -144,6 +145,8 @@ final class ProxyCall implements ProxyRequestBody.Listener {
             .ifPresent(length -> headers.set(HttpHeaderNames.CONTENT_LENGTH, length));
         reply.openStream();
         request.releasePermit();
+      } else if (headers.containsValue(HttpHeaderNames.ACCEPT, "text/event-stream", true)) {
+        request.checkStreamLimit();
       }
       String method = request.http().method().value();
       UpstreamRequest http =

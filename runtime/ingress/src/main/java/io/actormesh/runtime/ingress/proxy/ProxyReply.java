@@ -61,7 +61,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     if (stream != null) {
       return;
     }
-    stream = request.openStream();
+    stream = call == null ? request.openStream() : request.openResponseStream();
     stream.setAbortHandler(reason -> loop.execute(() -> abort(reason.end(), reason.problem())));
     timeouts = new StreamTimeouts(route, loop, this::abort);
     timeouts.watch(
@@ -111,12 +111,8 @@ final class ProxyReply implements ResponseRelay.Listener {
   }
 
   private void startStreaming(UpstreamResponse result, ResponseStream body, long expectedBytes) {
-    try {
-      if (!ended) {
-        openStream();
-      }
-    } catch (InvalidRequestException limitReached) {
-      abort(StreamEnd.REFUSED, limitReached.problem());
+    if (!ended) {
+      openStream();
     }
     if (ended || timeouts == null) {
       body.cancel();

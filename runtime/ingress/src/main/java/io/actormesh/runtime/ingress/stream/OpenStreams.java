@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.stream;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.RequestExchange;
@@ -7,16 +10,14 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.telemetry.StreamEnd;
-import io.actormesh.throttle.ConcurrencyLimiter;
-import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.FixedLimit;
-import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
 
 /** Counts and limits the open streams of the ingress. Thread-safe. */
@@ -31,14 +32,17 @@ public final class OpenStreams {
    */
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  private final ConcurrencyLimiter limiter;
-  private final Set<OpenStream> streams = ConcurrentHashMap.newKeySet();
+  private final SharedLimit limit;
+  private final Ticker ticker;
+  private final AtomicInteger count = new AtomicInteger();
+  private final Map<OpenStream, Share> streams = new ConcurrentHashMap<>();
   private final CompletableFuture<Done> drained = new CompletableFuture<>();
   private final CompletableFuture<Done> abortStarted = new CompletableFuture<>();
   private volatile boolean aborting;
 
-  public OpenStreams(int limit) {
-    this.limiter = new ConcurrencyLimiter(LIMIT, new FixedLimit(limit));
+  public OpenStreams(SharedLimit limit, Ticker ticker) {
+    this.limit = limit;
+    this.ticker = ticker;
   }
 
   /**
@@ -47,7 +51,15 @@ public final class OpenStreams {
    * @throws InvalidRequestException if the limit of open streams is reached
    */
   public OpenStream open(RequestExchange exchange) {
-    acquire();
+    return register(exchange, acquire(exchange));
+  }
+
+  /** Opens a stream for a request that has already run; see {@link #acquireForResponse}. */
+  public OpenStream openForResponse(RequestExchange exchange) {
+    return register(exchange, acquireForResponse(exchange));
+  }
+
+  private OpenStream register(RequestExchange exchange, Share share) {
     RouteObserver observer =
         exchange.routeObserver == null ? RouteObserver.NONE : exchange.routeObserver;
     OpenStream stream =
@@ -57,7 +69,7 @@ public final class OpenStreams {
             exchange.request.getAttribute(RequestClient.KEY).orElse(null),
             exchange.callerBytes,
             exchange.retainBodyMemory());
-    streams.add(stream);
+    streams.put(stream, share);
     observer.streamBegin();
     if (aborting) {
       stream.abort(StreamEnd.DRAINED, drainingProblem());
@@ -71,14 +83,35 @@ public final class OpenStreams {
    *
    * @throws InvalidRequestException if the limit of open streams is reached
    */
-  public void acquire() {
-    if (limiter.tryAcquire(Work.ONE, 0) instanceof Refused rejected) {
+  public Share acquire(RequestExchange exchange) {
+    long now = ticker.nowNanos();
+    Share share = limit.tryAcquire(exchange, 1, now);
+    if (share == null) {
       throw new InvalidRequestException(
           ProblemDetails.of(
                   FailureCode.STREAM_LIMIT,
-                  "The limit of " + rejected.value() + " open streams has been reached.")
-              .withLimit(LIMIT, rejected.value()));
+                  "The limit of "
+                      + limit.limit()
+                      + " open streams has been reached"
+                      + limit.reportRejection(now)
+                      + ".")
+              .withLimit(LIMIT, limit.limit()));
     }
+    count.incrementAndGet();
+    return share;
+  }
+
+  /**
+   * Acquires a permit for the response to a request that has already run, which must not be
+   * replaced by an error. At the limit, the stream keeps the request's permit instead.
+   */
+  public Share acquireForResponse(RequestExchange exchange) {
+    Share share = limit.tryAcquire(exchange, 1, ticker.nowNanos());
+    if (share == null) {
+      share = exchange.takePermit();
+    }
+    count.incrementAndGet();
+    return share == null ? limit.acquire(exchange, 1) : share;
   }
 
   /** Registers an action to run when a drain aborts the open streams. */
@@ -87,7 +120,7 @@ public final class OpenStreams {
   }
 
   int count() {
-    return limiter.inFlight();
+    return count.get();
   }
 
   /**
@@ -97,7 +130,7 @@ public final class OpenStreams {
   void abortAll() {
     aborting = true;
     abortStarted.complete(Done.getInstance());
-    streams.forEach(stream -> stream.abort(StreamEnd.DRAINED, drainingProblem()));
+    streams.keySet().forEach(stream -> stream.abort(StreamEnd.DRAINED, drainingProblem()));
     if (count() == 0) {
       drained.complete(Done.getInstance());
     }
@@ -112,14 +145,13 @@ public final class OpenStreams {
   }
 
   void onStreamEnded(OpenStream stream) {
-    streams.remove(stream);
-    release();
+    release(requireNonNull(streams.remove(stream)));
   }
 
   /** Releases the permit of a stream. */
-  public void release() {
-    limiter.release(Work.ONE, Outcome.UNUSED, 0, 0);
-    if (count() == 0 && aborting) {
+  public void release(Share share) {
+    share.release(1);
+    if (count.decrementAndGet() == 0 && aborting) {
       drained.complete(Done.getInstance());
     }
   }

@@ -6,7 +6,8 @@ import java.time.Duration;
 /**
  * The settings for streaming over HTTP.
  *
- * @param maxOpen the maximum number of open streams; further streams are rejected with status 503
+ * @param maxOpen the maximum number of open streams, or 0 for {@code auto}; further streams are
+ *     rejected with status 503
  * @param heartbeat the idle time after which a stream sends a heartbeat
  * @param retry the reconnection delay that is sent to clients of server-sent events
  * @param maxElement the maximum size in bytes of an element that a client sends
@@ -24,7 +25,7 @@ public record StreamSettings(
     Duration drainTimeout) {
 
   public StreamSettings {
-    require(maxOpen >= 1, "max-open", maxOpen, ">= 1");
+    require(maxOpen >= 0, "max-open", maxOpen, ">= 0");
     require(isPositive(heartbeat), "heartbeat", heartbeat, "> 0");
     require(isPositive(retry), "retry", retry, "> 0");
     require(maxElement >= 1 && maxElement <= 1 << 30, "max-element", maxElement, "1 B to 1 GiB");

@@ -1,0 +1,150 @@
+package io.actormesh.runtime.host.instance;
+
+import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.throttle.Limiter.Outcome;
+import io.actormesh.throttle.queue.AdmissionQueue;
+import io.actormesh.throttle.share.LimitHolder;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the permits of an instance among its operations and keys. A call that exceeds its share
+ * is rejected, because it could not wait without delaying the later calls of its caller. A
+ * configured limit promises that calls wait, so it rejects only those of a holder that hangs.
+ * Thread-safe.
+ */
+public final class RunningCalls<C> {
+  /** The number of unfinished calls from which a key is hot. */
+  private static final int HOT_KEY_CALLS = 4;
+
+  /** The limit on calls behind hot keys. If many keys are hot, the operation is overloaded. */
+  private static final int MAX_BEHIND_HOT_KEYS = 512;
+
+  private final ServiceContext service;
+  private final InstanceLoad load;
+  private final SharedLimit permits;
+  private final AdmissionQueue<HostedCall<C>> queue;
+  private final InstanceAdmission<C> admission;
+  private final AtomicInteger behindHotKeys = new AtomicInteger();
+
+  RunningCalls(
+      ServiceContext service,
+      InstanceLoad load,
+      AdmissionQueue<HostedCall<C>> queue,
+      InstanceAdmission<C> admission) {
+    this.service = service;
+    this.load = load;
+    this.permits = load.permits();
+    this.queue = queue;
+    this.admission = admission;
+  }
+
+  /** Gives a call one of the free permits. Returns null on success, or the rejection. */
+  @Nullable Refusal tryAcquire(HostedCall<C> call, long nowNanos) {
+    if (permits.isDefault()) {
+      return acquire(call, !call.promised(), nowNanos);
+    }
+    HangDetector detector = call.binding.hangDetector();
+    detector.onStarted(nowNanos);
+    return acquire(call, !call.promised() && detector.isHung(timeout(call), nowNanos), nowNanos);
+  }
+
+  private @Nullable Refusal acquire(HostedCall<C> call, boolean mayReject, long nowNanos) {
+    call.permit = permits.tryAcquire(call, 1, nowNanos);
+    if (call.permit == null && mayReject) {
+      return RefusalMessages.permitsHeld(permits, load.retryAfterMillis(), nowNanos);
+    }
+    if (call.permit == null) {
+      call.permit = permits.acquire(call, 1);
+    }
+    return null;
+  }
+
+  /**
+   * Charges a call to its key. Returns null on success, or the rejection.
+   *
+   * @param pending the number of earlier calls that the entity has not finished
+   * @param waitedNanos the age of the oldest of those calls
+   */
+  public @Nullable Refusal tryChargeKey(
+      HostedCall<C> call, String key, int pending, long waitedNanos, long nowNanos) {
+    synchronized (call) {
+      Share permit = call.permit;
+      if (permit == null || call.key != null) {
+        return null;
+      }
+      call.key = key;
+      if (pending >= HOT_KEY_CALLS
+          && queue.limit(call) == 0
+          && behindHotKeys.get() < MAX_BEHIND_HOT_KEYS) {
+        // The wait for this key must not lower the limit that the other keys share.
+        behindHotKeys.incrementAndGet();
+        call.behindHotKey = true;
+        queue.release(call, Outcome.UNUSED, nowNanos);
+      }
+      Refusal refusal = null;
+      if (permit.hasHolder()) {
+        call.releasePermit();
+        boolean hung = call.binding.hangDetector().isOverlong(waitedNanos, timeout(call));
+        refusal = acquire(call, hung || (pending > 0 && permits.isDefault()), nowNanos);
+      }
+      if (refusal == null && call.memoryShare != null && call.memoryShare.hasHolder()) {
+        call.releaseMemory();
+        refusal = admission.tryReserveMemory(call);
+      }
+      return refusal;
+    }
+  }
+
+  /** Returns the rejection for a call that has waited for a hot key for too long, or null. */
+  public @Nullable Refusal checkTimeLeft(HostedCall<C> call) {
+    return call.behindHotKey
+            && !service.policy().throttle().shadow()
+            && call.isTooLate(service.host().ticker().nowNanos())
+        ? RefusalMessages.insufficientTime(0, load.retryAfterMillis())
+        : null;
+  }
+
+  /** Returns the rejection for a call whose key has reached {@code keyed.calls-per-key}. */
+  public Refusal keyBusy(String key, int maxCalls) {
+    service
+        .host()
+        .observer()
+        .onLimitHeld(
+            new LimitHolder(
+                RefusalMessages.CALLS_PER_KEY, maxCalls, service.name(), "", key, maxCalls));
+    return RefusalMessages.keyBusy(service.name(), key, maxCalls);
+  }
+
+  /** Releases the permits and the memory of a started call. */
+  void release(HostedCall<C> call, Outcome outcome, long nowNanos) {
+    if (!permits.isDefault() && outcome != Outcome.DROPPED && outcome != Outcome.UNUSED) {
+      call.binding.hangDetector().onResult(nowNanos - call.startedNanos());
+    }
+    if (service.keyed()) {
+      synchronized (call) {
+        releaseShares(call, outcome, nowNanos);
+      }
+    } else {
+      releaseShares(call, outcome, nowNanos);
+    }
+  }
+
+  private void releaseShares(HostedCall<C> call, Outcome outcome, long nowNanos) {
+    if (call.behindHotKey) {
+      behindHotKeys.decrementAndGet();
+    } else {
+      queue.release(call, outcome, nowNanos);
+    }
+    call.releaseMemory();
+    call.releasePermit();
+  }
+
+  private static long timeout(HostedCall<?> call) {
+    return call.deadlineNanos() - call.arrivedNanos();
+  }
+}
