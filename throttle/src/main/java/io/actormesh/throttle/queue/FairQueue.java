@@ -58,8 +58,8 @@ public final class FairQueue<E extends QueuedWork> {
   }
 
   /**
-   * Removes and returns the oldest request if it meets the condition, bypassing the scheduler.
-   * Returns null if the queue is empty or the oldest request is {@linkplain QueuedWork#promised()
+   * Removes and returns the oldest request that meets the condition, bypassing the scheduler.
+   * Returns null if there is none, or if that request is {@linkplain QueuedWork#promised()
    * guaranteed to run}.
    */
   @SuppressWarnings("unchecked") // The queue contains only elements of type E.
@@ -69,16 +69,23 @@ public final class FairQueue<E extends QueuedWork> {
       scheduler.reset();
     }
     assignToFlows(added);
-    QueuedWork first = oldest;
-    if (first == null || first.promised() || !condition.test(first)) {
+    QueuedWork before = null;
+    QueuedWork found = oldest;
+    while (found != null && (found.taken || !condition.test(found))) {
+      before = found;
+      found = found.nextArrival;
+    }
+    if (found == null || found.promised()) {
       return null;
     }
-    // The oldest request is normally also first in its caller's queue. If that queue still starts
-    // with an earlier request that has already completed, the earlier request is returned instead.
-    QueuedWork taken = scheduler.takeOutOfTurn(first).takeOldest();
-    taken.taken = true;
+    scheduler.takeOutOfTurn(found).remove(found);
+    found.taken = true;
+    if (before != null && found.nextArrival != null) {
+      // The next search would otherwise pass all requests that have been shed.
+      before.nextArrival = found.nextArrival;
+    }
     unlinkTaken();
-    return (E) taken;
+    return (E) found;
   }
 
   @SuppressWarnings("unchecked") // The queue contains only elements of type E.

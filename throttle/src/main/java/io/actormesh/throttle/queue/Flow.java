@@ -47,26 +47,30 @@ final class Flow {
   /** Removes and returns the oldest request. The flow must not be empty. */
   QueuedWork takeOldest() {
     QueuedWork taken = requireNonNull(oldest);
-    oldest = taken.next;
-    if (oldest == null) {
-      newest = null;
-    } else {
-      oldest.previous = null;
-    }
-    taken.next = null;
+    remove(taken);
     return taken;
   }
 
   /** Removes and returns the newest request. The flow must not be empty. */
   QueuedWork takeNewest() {
     QueuedWork taken = requireNonNull(newest);
-    newest = taken.previous;
-    if (newest == null) {
-      oldest = null;
-    } else {
-      newest.next = null;
-    }
-    taken.previous = null;
+    remove(taken);
     return taken;
+  }
+
+  /** Removes a request of this flow. */
+  void remove(QueuedWork entry) {
+    if (entry.previous == null) {
+      oldest = entry.next;
+    } else {
+      entry.previous.next = entry.next;
+    }
+    if (entry.next == null) {
+      newest = entry.previous;
+    } else {
+      entry.next.previous = entry.previous;
+    }
+    entry.next = null;
+    entry.previous = null;
   }
 }

@@ -79,6 +79,7 @@ final class OperationLimit {
   }
 
   boolean hasSurplus() {
-    return limiter.inFlight() > SURPLUS_FACTOR * limiter.limit() + SURPLUS_MARGIN;
+    return queued.get() > 0
+        && limiter.inFlight() > SURPLUS_FACTOR * limiter.limit() + SURPLUS_MARGIN;
   }
 }

@@ -93,7 +93,9 @@ final class PriorityClassQueue<E extends QueuedWork> {
     return work;
   }
 
-  /** Removes the oldest request if its operation has far more requests than its limit allows. */
+  /**
+   * Removes the oldest request of an operation that has far more requests than its limit allows.
+   */
   @Nullable E takeSurplus() {
     for (int i = 0; i < limits.size(); i++) {
       if (limits.get(i).hasSurplus()) {
