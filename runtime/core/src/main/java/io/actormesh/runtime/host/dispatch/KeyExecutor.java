@@ -169,6 +169,9 @@ public final class KeyExecutor extends BorrowedExecutor {
         actor.run();
         elapsedNanos = ticker.nowNanos() - startNanos;
       }
+      if (elapsedNanos >= TIME_SLICE_NANOS) {
+        PoolSubmissions.adopt();
+      }
       if (actorCount > 0) {
         meanNanos = (meanNanos * MEAN_WINDOW_SIZE + elapsedNanos) / (MEAN_WINDOW_SIZE + actorCount);
       }

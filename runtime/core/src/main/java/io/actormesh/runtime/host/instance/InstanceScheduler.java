@@ -2,12 +2,14 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.ServiceContext;
+import io.actormesh.runtime.host.dispatch.PoolSubmissions;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.queue.AdmissionQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstanceScheduler<C> {
 
+  /** The run time after which the actor lets the waiting tasks of its thread pool go first. */
+  private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
   private final ServiceContext service;
   private final InstanceObserver observer;
   private final AdmissionQueue<HostedCall<C>> queue;
@@ -27,6 +32,7 @@ public final class InstanceScheduler<C> {
   private final InstanceAdmission<C> admission;
   private final RunningCalls<C> running;
   private final AtomicLong unanswered = new AtomicLong();
+  private long busyNanos;
 
   InstanceScheduler(
       ServiceContext service,
@@ -179,6 +185,11 @@ public final class InstanceScheduler<C> {
   public long recordRunTime(HostedCall<C> call) {
     long nanos = load.recordRunTime(call.startedNanos());
     queue.recordRunTime(call, nanos);
+    busyNanos += nanos;
+    if (busyNanos > TIME_SLICE_NANOS) {
+      busyNanos = 0;
+      PoolSubmissions.adopt();
+    }
     return nanos;
   }
 
