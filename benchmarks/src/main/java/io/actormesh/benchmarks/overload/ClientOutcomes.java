@@ -81,6 +81,14 @@ final class ClientOutcomes {
     return 100.0 * served.getTotalCount() / (served.getTotalCount() + notServed.sum());
   }
 
+  long served() {
+    return served.getTotalCount();
+  }
+
+  long notServed() {
+    return notServed.sum();
+  }
+
   double servedMillis(double percentile) {
     return served.getValueAtPercentile(percentile) / 1e6;
   }
