@@ -76,6 +76,7 @@ public final class DemoApp {
             "From now on, the customers send "
                 + Traffic.REQUESTS_PER_SECOND
                 + " requests per second."));
+    scenarios.add(new ExceptionScenario());
     scenarios.add(new PolicyScenario());
     scenarios.add(new KillScenario(nodes.get(1)));
     if (all) {

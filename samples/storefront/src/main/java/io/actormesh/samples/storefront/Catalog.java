@@ -18,6 +18,7 @@ public final class Catalog {
       ServiceContract.builder("catalog", Command.class)
           .operation(Find.class, OperationBuilder::idempotent)
           .operation(Browse.class, OperationBuilder::idempotent)
+          .operation(Installment.class, OperationBuilder::idempotent)
           .build();
 
   /** All products that the shop sells. */
@@ -33,6 +34,13 @@ public final class Catalog {
 
   /** Looks up a product. The call is rejected if the shop does not sell the product. */
   public record Find(String sku, ActorRef<StatusReply<Product>> replyTo) implements Command {}
+
+  /**
+   * Returns the monthly payment for a product in cents. The demo relies on its failure for 0
+   * months.
+   */
+  public record Installment(String sku, int months, ActorRef<StatusReply<Long>> replyTo)
+      implements Command {}
 
   /** Lists all products. */
   public record Browse(ActorRef<Products> replyTo) implements Command {}
@@ -57,6 +65,7 @@ public final class Catalog {
     Catalog catalog = new Catalog(PRODUCTS);
     return Behaviors.receive(Command.class)
         .onMessage(Find.class, catalog::onFind)
+        .onMessage(Installment.class, catalog::onInstallment)
         .onMessage(Browse.class, Catalog::onBrowse)
         .build();
   }
@@ -73,6 +82,17 @@ public final class Catalog {
 
   private static Behavior<Command> onBrowse(Browse browse) {
     browse.replyTo().tell(new Products(PRODUCTS));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onInstallment(Installment request) {
+    Product product = bySku.get(request.sku());
+    request
+        .replyTo()
+        .tell(
+            product == null
+                ? StatusReply.error("Product not found: " + request.sku())
+                : StatusReply.success(product.cents() / request.months()));
     return Behaviors.same();
   }
 }

@@ -48,7 +48,8 @@ public final class StorefrontApp {
             Catalog.CONTRACT,
             http ->
                 http.get("/catalog", Catalog.Browse.class)
-                    .get("/catalog/{sku}", Catalog.Find.class))
+                    .get("/catalog/{sku}", Catalog.Find.class)
+                    .get("/catalog/{sku}/installments/{months}", Catalog.Installment.class))
         .expose(
             Carts.CONTRACT,
             http ->

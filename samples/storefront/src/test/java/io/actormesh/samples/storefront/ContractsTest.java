@@ -17,6 +17,7 @@ class ContractsTest {
             "carts/put",
             "catalog/find",
             "catalog/browse",
+            "catalog/installment",
             "inventory/level",
             "inventory/audit",
             "pricing/quote",
