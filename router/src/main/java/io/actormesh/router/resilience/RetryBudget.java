@@ -58,6 +58,11 @@ public final class RetryBudget {
     return granted;
   }
 
+  /** Counts a retry that was denied because the rest of the budget is reserved for other calls. */
+  public void recordRefusal() {
+    refusals.increment();
+  }
+
   /** Withdraws one hedge from the budget. Returns false if half of the budget has been used. */
   public boolean tryWithdrawHedge(BudgetSettings settings, long nowNanos) {
     History previous = advance(nowNanos);

@@ -305,4 +305,19 @@ class OutlierDetectorTest {
   private static Function<Endpoint, AttemptResult> only(int number, AttemptResult result) {
     return endpoint -> endpoint.id().instance() == number ? result : ANSWERED;
   }
+
+  @Test
+  void requestsThatFailEverywhereEjectNoEndpoint() {
+    traffic.run(SECOND, OutlierDetectorTest::healthy);
+
+    for (int round = 0; round < 1000; round++) {
+      traffic.advance(Duration.ofMillis(20));
+      for (Endpoint endpoint : traffic.endpoints) {
+        traffic.detector.onAttemptCompleted(
+            endpoint, round % 10 == 0 ? ANSWERED : FAILED, 5, traffic.nowNanos());
+      }
+    }
+
+    assertThat(traffic.events).isEmpty();
+  }
 }

@@ -125,4 +125,15 @@ class BatchQueueTest {
 
     assertThat(writes).allMatch(CompletableFuture::isCompletedExceptionally);
   }
+
+  @Test
+  void backlogOfOneEntityTypeDoesNotDelayAnother() {
+    BatchQueue<String> queue = queueBehindPendingStatement(rows -> succeeded());
+    IntStream.range(0, 100).forEach(i -> queue.add("Cart|" + i, List.of("cart")));
+    queue.add("Order|1", List.of("order"));
+
+    firstResult.complete(true);
+
+    assertThat(statements.get(1)).containsExactly("cart", "order", "cart", "cart");
+  }
 }

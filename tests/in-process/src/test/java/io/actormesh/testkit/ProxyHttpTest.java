@@ -426,4 +426,17 @@ class ProxyHttpTest {
       assertThat(HTTP.send(request, BodyHandlers.ofString()).body()).startsWith("/invoices/7\n");
     }
   }
+
+  @Test
+  void abortsTheRequestOfAClientThatHasClosedItsConnection() throws Exception {
+    Socket socket = open("GET /billing/closed/hang HTTP/1.1");
+    await().until(() -> server.requests.contains("GET /closed/hang"));
+
+    socket.shutdownOutput();
+
+    assertThat(read(socket)).isEmpty();
+    await()
+        .untilAsserted(
+            () -> assertThat(folder.resolve("access.log")).content().contains("MESH-CANCELLED"));
+  }
 }

@@ -14,8 +14,8 @@ public final class LimitHolders {
   /** The time for which metrics show a holder, which covers the usual scrape intervals. */
   private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** The time for which a rejection causes a warning. */
-  private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /** The time for which a rejection causes a warning, which covers a run of the mesh check. */
+  private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long UPDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int MAX_HOLDERS = 256;

@@ -74,10 +74,11 @@ class InstanceRestartAndDrainTest {
         return Behaviors.stopped();
       }
       case "block" -> gate.await();
-      case "block and throw" -> {
+      case "block and stop" -> {
         gate.await();
-        throw new IllegalStateException("after the gate");
+        return Behaviors.stopped();
       }
+
       default -> say.replyTo().tell(say.text());
     }
     return Behaviors.same();
@@ -96,22 +97,54 @@ class InstanceRestartAndDrainTest {
   }
 
   @Test
-  void exceptionFailsStartedCallsAndRestartsInstance() {
-    mesh.serve(this::service);
-    FakeCall unanswered = mesh.call(mesh.say("unheld"));
-    await().until(() -> seen.contains("unheld"));
+  void exceptionReplacesActorWhileInstanceStaysReady() {
+    mesh.with(new HostFixture.Policy().backoff(Duration.ofMinutes(1), Duration.ofMinutes(1)))
+        .serve(this::service);
     FakeCall thrower = mesh.call(mesh.say("throw"));
-    assertThat(unanswered.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
+
     assertThat(thrower.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
     assertThat(rejectionDetail(thrower)).isEqualTo("java.lang.IllegalStateException: on purpose");
-    awaitReady(2);
     assertThat(mesh.call(mesh.say("again")).awaitReply()).isEqualTo("again");
+    assertThat(seen).containsExactly("throw", "post stop", "again");
     assertThat(mesh.status().restarts()).isEqualTo(1);
     assertThat(mesh.counters.replaced).hasValue(1);
     assertThat(mesh.changes)
         .extracting(InstanceChange::state)
-        .containsExactly(
-            InstanceChange.State.READY, InstanceChange.State.REPLACED, InstanceChange.State.READY);
+        .containsExactly(InstanceChange.State.READY);
+  }
+
+  @Test
+  void callWithLostReplyReferenceNamesTheRestartAtItsDeadline() {
+    mesh.serve(this::service);
+    FakeCall lost =
+        mesh.call(mesh.say("unheld").withTimeout(HostFixture.SHORT_DEADLINE.multipliedBy(2)));
+    mesh.call(mesh.say("throw"));
+
+    assertThat(lost.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
+    assertThat(rejectionDetail(lost))
+        .contains("restarted after java.lang.IllegalStateException")
+        .doesNotContain("on purpose");
+  }
+
+  @Test
+  void instanceLeavesServiceIfReplacementIsSlowToStart() {
+    mesh.serve(
+        () ->
+            Behaviors.setup(
+                context -> {
+                  if (startCount.get() > 0) {
+                    gate.await();
+                  }
+                  return service();
+                }));
+    assertThat(mesh.call(mesh.say("throw")).awaitRefusal()).isEqualTo(RefusalReason.FAILED);
+
+    assertThat(mesh.call(mesh.say("waiting")).awaitRefusal())
+        .isEqualTo(RefusalReason.INSTANCE_GONE);
+
+    gate.countDown();
+    awaitReady(2);
+    assertThat(mesh.call(mesh.say("again")).awaitReply()).isEqualTo("again");
   }
 
   private void awaitReady(int times) {
@@ -119,7 +152,7 @@ class InstanceRestartAndDrainTest {
   }
 
   @Test
-  void exceptionOnInternalMessageFailsStartedCalls() {
+  void exceptionOnInternalMessageFailsTheOnlyOpenCall() {
     mesh.serve(this::service);
     FakeCall call = mesh.call(mesh.say("throw later"));
     assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
@@ -142,13 +175,13 @@ class InstanceRestartAndDrainTest {
   void restartingInstanceRejectsCallsButKeepsAcceptedOneWayCalls() {
     mesh.with(new HostFixture.Policy().backoff(Duration.ofMillis(500), Duration.ofMillis(500)))
         .serve(this::service);
-    FakeCall thrower = mesh.call(mesh.say("block and throw"));
-    await().until(() -> seen.contains("block and throw"));
+    FakeCall stopper = mesh.call(mesh.say("block and stop"));
+    await().until(() -> seen.contains("block and stop"));
     FakeCall waiting = mesh.call(mesh.say("waiting"));
     FakeCall note = mesh.call(mesh.note("accepted"));
     assertThat(note.await().kind()).isEqualTo("accepted");
     gate.countDown();
-    assertThat(thrower.awaitRefusal()).isEqualTo(RefusalReason.FAILED);
+    assertThat(stopper.awaitRefusal()).isEqualTo(RefusalReason.STOPPED);
     assertThat(waiting.awaitRefusal()).isEqualTo(RefusalReason.INSTANCE_GONE);
     assertThat(waiting.payload.refCnt()).isZero();
     FakeCall meanwhile = mesh.call(mesh.say("meanwhile"));
@@ -176,8 +209,8 @@ class InstanceRestartAndDrainTest {
                 .instances(2)
                 .backoff(Duration.ofSeconds(30), Duration.ofSeconds(30)))
         .serve(this::service);
-    assertThat(mesh.call(mesh.say("throw").toInstance(0)).awaitRefusal())
-        .isEqualTo(RefusalReason.FAILED);
+    assertThat(mesh.call(mesh.say("stop").toInstance(0)).awaitRefusal())
+        .isEqualTo(RefusalReason.STOPPED);
     await().until(() -> mesh.status().lifecycle() == Lifecycle.REPLACING);
     for (int i = 0; i < 5; i++) {
       assertThat(mesh.call(mesh.say("on")).awaitReply()).isEqualTo("on");

@@ -11,6 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests flow control, chunking of large payloads and the queue of waiting calls. */
 class NettyLinkFlowTest {
@@ -199,5 +201,59 @@ class NettyLinkFlowTest {
 
   private Link link() {
     return client.transport().to(server.peer());
+  }
+
+  private TestCall sendTo(String service, String operation, int bytes) {
+    OperationKey key = new OperationKey(service, operation, "text", "say(text)", false);
+    TestCall call = new TestCall(key, new byte[bytes], java.time.Duration.ofSeconds(30));
+    link().send(call);
+    return call;
+  }
+
+  /** Answers the calls of all operations except {@code hang}, and returns those. */
+  private List<InboundCall> holdHangingCalls() {
+    List<InboundCall> hanging = new CopyOnWriteArrayList<>();
+    server.handler.setBehavior(
+        call -> {
+          if (call.key().operation().equals("hang")) {
+            hanging.add(call);
+          } else {
+            TestInboundHandler.reply(call, "done");
+          }
+        });
+    return hanging;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4500, 1", "40, 1000000"})
+  void hungServiceLeavesCreditForOtherServices(int count, int bytes) {
+    List<InboundCall> hanging = holdHangingCalls();
+    awaitOutcome(sendTo("other", "say", 1), "reply done");
+    List<TestCall> hung =
+        IntStream.range(0, count).mapToObj(i -> sendTo("stuck", "hang", bytes)).toList();
+
+    // These calls need more credit than is free, so the server must return it early.
+    List<TestCall> healthy =
+        IntStream.range(0, count / 2).mapToObj(i -> sendTo("other", "say", bytes)).toList();
+
+    await().until(() -> healthy.stream().allMatch(call -> call.outcomes().contains("reply done")));
+    assertThat(hanging.size()).isBetween(count / 2, count - 1);
+    server.handler.setBehavior(call -> TestInboundHandler.reply(call, "done"));
+    hanging.forEach(call -> TestInboundHandler.reply(call, "done"));
+    await().until(() -> hung.stream().allMatch(call -> call.outcomes().contains("reply done")));
+  }
+
+  @Test
+  void waitingCallsAreRejectedRatherThanOvertakenByTheirCaller() {
+    List<InboundCall> hanging = holdHangingCalls();
+    List<TestCall> hung =
+        IntStream.range(0, 4000).mapToObj(i -> sendTo("shop", "hang", 1)).toList();
+
+    awaitOutcome(sendTo("shop", "say", 1), "reply done");
+
+    assertThat(hung.subList(hanging.size(), 4000))
+        .isNotEmpty()
+        .allMatch(call -> call.outcomes().contains("NO_CREDIT not started"));
+    hanging.forEach(call -> TestInboundHandler.reply(call, "done"));
   }
 }

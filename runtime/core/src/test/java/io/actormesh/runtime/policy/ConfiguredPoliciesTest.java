@@ -15,6 +15,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import java.time.Duration;
 import java.util.List;
@@ -49,12 +50,12 @@ class ConfiguredPoliciesTest {
                 TrafficPolicy.NONE,
                 new AccessPolicy(AccessPolicy.Otherwise.AUTO, false, List.of()),
                 new ServicePolicy.Throttle(
-                    1024,
-                    512,
-                    1024,
-                    16 * 1024 * 1024,
-                    10_000,
-                    512,
+                    DefaultLimits.JVM.calls(),
+                    DefaultLimits.JVM.calls(),
+                    DefaultLimits.JVM.calls(),
+                    DefaultLimits.JVM.callBytes(),
+                    DefaultLimits.INSTANCE_STREAMS,
+                    DefaultLimits.JVM.movingCalls(),
                     100,
                     Duration.ofSeconds(3),
                     false,
@@ -183,7 +184,7 @@ class ConfiguredPoliciesTest {
         "default.instances = 1025",
         "default.max-payload = 1 B",
         "default.max-payload = 65 MiB",
-        "default.max-payload = 32 MiB",
+        "default { max-payload = 32 MiB, throttle.queue-bytes = 16 MiB }",
         "default.balance.algorithm = fair",
         "default.ejection.failures = 0",
         "default.ejection.max-share = 1.5",
@@ -202,7 +203,7 @@ class ConfiguredPoliciesTest {
         "greeter = 5",
         "greeter.instnaces = 2",
         "greeter.throttle.qeue = 2",
-        "greeter.max-payload = 32 MiB",
+        "greeter.throttle.queue = automatic",
         "greeter.restart.max-backoff = 100 ms",
         "greeter.operations = [greet]",
         "greeter.operations.greet.codec = kryo",

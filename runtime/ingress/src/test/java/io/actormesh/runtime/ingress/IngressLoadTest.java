@@ -41,8 +41,10 @@ class IngressLoadTest {
                   + "\"title\":\""
                   + FailureCode.INGRESS_LIMIT.meaning()
                   + "\",\"status\":503,"
-                  + "\"detail\":\"The limit of 2 concurrent requests has been reached.\","
-                  + "\"code\":\"MESH-INGRESS-LIMIT\",\"started\":\"no\","
+                  + "\"detail\":\"The limit of 2 concurrent requests has been reached;"
+                  + " shop/greet holds the largest share.\","
+                  + "\"code\":\"MESH-INGRESS-LIMIT\",\"service\":\"shop\","
+                  + "\"operation\":\"greet\",\"started\":\"no\","
                   + "\"limit\":{\"name\":\"ingress.max-in-flight\",\"value\":2},"
                   + "\"fix\":\""
                   + FailureCode.INGRESS_LIMIT.fix()

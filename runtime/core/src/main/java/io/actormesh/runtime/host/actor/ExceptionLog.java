@@ -40,7 +40,7 @@ public final class ExceptionLog {
   }
 
   /** Returns the number of omitted exceptions of a kind, or -1 if this one is omitted too. */
-  private synchronized long tryLog(String name) {
+  synchronized long tryLog(String name) {
     long now = ticker.nowNanos();
     String key = kinds.size() < MAX_KINDS || kinds.containsKey(name) ? name : "";
     boolean known = kinds.containsKey(key);

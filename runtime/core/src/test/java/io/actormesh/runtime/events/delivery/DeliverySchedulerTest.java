@@ -194,4 +194,31 @@ class DeliverySchedulerTest {
       assertThat(node.handled("k" + i)).isEqualTo(node.database.stream("k" + i).highest);
     }
   }
+
+  private static SimulatedNode withHangingKeys(ConsumerSettings settings) {
+    SimulatedNode node = node(settings);
+    node.handler = event -> event.key().startsWith("hang") ? Outcome.HANG : Outcome.SUCCEED;
+    IntStream.range(0, 200).forEach(i -> node.commit("hang" + i, 1, true));
+    return node;
+  }
+
+  @Test
+  void hangingDeliveriesGiveUpTheirSlots() {
+    SimulatedNode node = withHangingKeys(SETTINGS);
+
+    for (int i = 1; i <= 100; i++) {
+      node.commit("healthy", 1, true);
+      node.runFor(2000);
+      assertThat(node.handled("healthy")).isEqualTo(i);
+    }
+  }
+
+  @Test
+  void explicitConcurrencyIncludesHangingDeliveries() {
+    SimulatedNode node = withHangingKeys(SETTINGS.withConcurrency(64));
+
+    node.runFor(20_000);
+
+    assertThat(node.attempts).isEqualTo(64);
+  }
 }

@@ -185,7 +185,7 @@ final class SimulatedNode {
     attempts++;
     check(held.get(SOURCE.partitionOf(task.key())), "delivery of a foreign key");
     check(inFlight.put(task.key(), task.id()) == null, "concurrent deliveries of a key");
-    check(inFlight.size() <= settings.concurrency(), "too many deliveries");
+    check(inFlight.size() <= settings.concurrency() + settings.slowSlots(), "too many deliveries");
     check(first.writer().equals(database.stream(task.key()).writer()), "erased event");
     check(first.sequenceNumber() <= handled(task.key()) + 1, "skipped event");
     duplicates += first.sequenceNumber() <= handled(task.key()) ? 1 : 0;
