@@ -93,4 +93,18 @@ class ActorFailureTest {
 
     assertThat(later).succeedsWithin(TIMEOUT).isEqualTo(2);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stateless", "keyed"})
+  void responseToAMessageAdapterReachesTheSuccessor(String service, MeshCluster mesh) {
+    ServiceClient<Command> client = mesh.node(0).client(contract(service));
+    CompletableFuture<Integer> adapted = client.ask(r -> new Workshop.Adapted("a b", 4, r));
+    await().until(() -> WORKSHOP.waiting.size() == 1);
+    fail(client, false);
+    assertThat(client.<Integer>ask(r -> new Workshop.Count("a b", r))).succeedsWithin(TIMEOUT);
+
+    WORKSHOP.release();
+
+    assertThat(adapted).succeedsWithin(TIMEOUT).isEqualTo(25);
+  }
 }

@@ -29,6 +29,11 @@ final class Workshop {
   /** Replies with the value after a result that carries an index into the actor's state. */
   record Indexed(String key, int value, ActorRef<Integer> replyTo) implements Command {}
 
+  /** Replies like {@link Piped} after a response to a message adapter. */
+  record Adapted(String key, int value, ActorRef<Integer> replyTo) implements Command {}
+
+  private record Response(Piped request) {}
+
   record Fail(String key, boolean overflow, ActorRef<Integer> replyTo) implements Command {}
 
   record Watch(String key, ActorRef<Source<Integer, NotUsed>> replyTo) implements Command {}
@@ -62,10 +67,13 @@ final class Workshop {
   private final class Actor {
     private final ActorContext<Command> context;
     private final List<ActorRef<Integer>> indexed = new ArrayList<>();
+    private final ActorRef<Response> adapter;
     private int count;
 
     Actor(ActorContext<Command> context) {
       this.context = context;
+      this.adapter =
+          context.messageAdapter(Response.class, response -> new Step(response.request(), true));
     }
 
     Behavior<Command> receive(Command message) {
@@ -75,6 +83,12 @@ final class Workshop {
         later().thenRun(() -> call.replyTo().tell(call.value()));
       } else if (message instanceof Piped call) {
         context.pipeToSelf(later(), (done, failure) -> new Step(call, false));
+      } else if (message instanceof Adapted call) {
+        later()
+            .thenRun(
+                () ->
+                    adapter.tell(
+                        new Response(new Piped(call.key(), call.value(), call.replyTo()))));
       } else if (message instanceof Step step) {
         proceed(step);
       } else if (message instanceof Indexed call) {

@@ -75,7 +75,7 @@ final class FailingCalls {
               Math.max(1, 100.0 * sum / Math.max(sum, total)),
               description,
               sum,
-              total,
+              Math.max(sum, total),
               String.join(", ", codes),
               findFailureCode(codes.get(0)).map(FailureCode::meaning).findFirst().orElse(""));
       return new MeshFinding(code, Severity.WARNING, subject, explanation, fix(codes.get(0)));

@@ -73,7 +73,7 @@ public enum FailureCode {
       503,
       NO,
       "The queues of all attempted endpoints are full.",
-      "Retry after the suggested delay. Add instances, or raise throttle.queue if longer waits are"
+      "Retry after the suggested delay. Add instances, or raise the limit if longer waits are"
           + " acceptable."),
   OVERLOADED(
       "MESH-OVERLOADED",

@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.test.ManualTicker;
+import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,6 +101,7 @@ final class SampleMetrics {
     HedgeSnapshot hedges =
         new HedgeSnapshot("stock", "find", 5_000_000, 3, 2, 1, Map.of("budget", 1L));
     metrics.sources().register(MetricSource.HEDGES, () -> List.of(hedges));
+    metrics.limitHolders().record(new LimitHolder("throttle.queue", 64, "carts", "add", "c1", 60));
     metrics.addMemoryBudget(() -> new MemoryUsage("request-bodies", 1 << 20, 4096, 8192, 3));
     metrics
         .sources()

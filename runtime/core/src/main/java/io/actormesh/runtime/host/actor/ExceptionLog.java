@@ -39,6 +39,11 @@ public final class ExceptionLog {
     }
   }
 
+  /** Returns whether the service has had no exception. */
+  synchronized boolean isEmpty() {
+    return kinds.isEmpty();
+  }
+
   /** Returns the number of omitted exceptions of a kind, or -1 if this one is omitted too. */
   synchronized long tryLog(String name) {
     long now = ticker.nowNanos();

@@ -163,6 +163,11 @@ public final class PekkoInternals {
     return message instanceof AdaptMessage<?, ?> pending ? pending.adapt() : message;
   }
 
+  /** Wraps a message so that the receiver applies its message adapter. */
+  static Object forRegisteredAdapter(Object message) {
+    return new AdaptWithRegisteredMessageAdapter<>(message);
+  }
+
   /** Returns whether an undelivered message still needs the receiver's message adapter. */
   static boolean needsRegisteredAdapter(Object message) {
     return message instanceof AdaptWithRegisteredMessageAdapter<?>;

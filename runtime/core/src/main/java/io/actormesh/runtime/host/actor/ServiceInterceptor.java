@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host.actor;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.HostedCall;
@@ -61,6 +63,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private boolean hasServed;
 
   private boolean replaceable;
+
+  /** The results that wait for a recovery or a write, or null if there are none. */
+  private @Nullable HeldResults held;
 
   public ServiceInterceptor(Instance<C> instance) {
     super(Object.class);
@@ -175,7 +180,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private Behavior<C> receive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!isCall(message)) {
-      return receiveOther(context, message, target);
+      return tryHold(message) ? Behaviors.same() : receiveOther(context, message, target);
     }
     if (canRunCalls()) {
       return runCall(message, context, target);
@@ -185,6 +190,27 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       rejectDeferred(recoveryRejection);
     }
     return Behaviors.same();
+  }
+
+  private boolean tryHold(Object message) {
+    if (phase != ActorPhase.RECOVERING && phase != ActorPhase.WRITING) {
+      return false;
+    }
+    if (held == null && HeldResults.isResult(message)) {
+      held = new HeldResults();
+    }
+    return held != null && held.offer(message);
+  }
+
+  @SuppressWarnings("unchecked") // The context is this actor's, regardless of its type argument.
+  private Behavior<C> runHeld(
+      HeldResults results, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    Behavior<C> next =
+        receiveOther((TypedActorContext<Object>) context, requireNonNull(results.next()), target);
+    if (!results.finishCurrent()) {
+      held = null;
+    }
+    return next;
   }
 
   private Behavior<C> forward(
@@ -203,6 +229,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     ThreadOccupancy.Slot thread = instance.occupyThread();
     try {
       if (signal instanceof PostStop) {
+        if (held != null) {
+          held.returnTo(context.asJava().getSelf());
+        }
         onStopped();
       }
       Behavior<C> next = target.apply(context, signal);
@@ -225,7 +254,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * immediate replacement follows a call, so an actor cannot restart in a loop.
    */
   private boolean tryContain(Throwable thrown, Object trigger) {
-    SupervisedFailure failure = new SupervisedFailure(thrown, trigger, true);
+    Object result = held == null ? null : held.current();
+    SupervisedFailure failure =
+        new SupervisedFailure(thrown, result == null ? trigger : result, true);
     Throwable cause = failure.cause();
     boolean fatal = cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
     if (!hasServed || !wasReady || fatal || StoreFailures.isStoreFailure(cause)) {
@@ -285,9 +316,16 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * through the mailbox again, an actor that keeps sending commands to itself would starve them.
    */
   private Behavior<C> resume(TypedActorContext<?> context, Behavior<C> next) {
+    if (held != null && held.current() != null) {
+      // An outer invocation is running this loop.
+      return next;
+    }
     Behavior<C> current = next;
-    while (canRunCalls() && hasDeferred() && isNew(current)) {
-      Behavior<C> result = runDeferred(context, new BehaviorTarget<>(current));
+    while ((held == null ? canRunCalls() && hasDeferred() : phase.acceptsCommands())
+        && isNew(current)) {
+      ReceiveTarget<C> target = new BehaviorTarget<>(current);
+      Behavior<C> result =
+          held == null ? runDeferred(context, target) : runHeld(held, context, target);
       if (isNew(result) || !Behavior.isAlive(result)) {
         current = result;
       }

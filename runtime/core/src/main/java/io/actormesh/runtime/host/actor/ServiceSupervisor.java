@@ -5,7 +5,6 @@ import io.actormesh.runtime.host.ServedService;
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.host.keyed.KeyedActors;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorPath;
-import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.UnhandledMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -100,7 +98,9 @@ final class ServiceSupervisor<C> {
         .getSystem()
         .eventStream()
         .tell(new EventStream.Subscribe<>(UnhandledMessage.class, unhandled));
-    subscribeToDeadLetters();
+    ActorRef<Command> self = context.getSelf();
+    LateMessageRouter.spawn(
+        context, service, (name, late) -> self.tell(new Undelivered(name, late)));
     instances.forEach(this::spawn);
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
@@ -138,34 +138,6 @@ final class ServiceSupervisor<C> {
       UnhandledCalls.fail(service.name(), unhandled.event().message());
     }
     return Behaviors.same();
-  }
-
-  /**
-   * Subscribes to the messages for terminated service actors. The subscriber is a child, because a
-   * message adapter of a stopped actor would turn each dead letter into another one.
-   */
-  private void subscribeToDeadLetters() {
-    ActorRef<Command> self = context.getSelf();
-    Behavior<DeadLetter> filter =
-        Behaviors.receiveMessage(
-            letter -> {
-              ActorPath recipient = letter.recipient().path();
-              ActorPath instance = service.keyed() ? recipient.parent() : recipient;
-              if (instance.parent().equals(self.path())) {
-                LateMessage late = LateMessage.of(letter);
-                self.tell(
-                    new Undelivered(
-                        instance.name(),
-                        service.keyed() ? new KeyedActors.Forward(recipient.name(), late) : late));
-              }
-              return Behaviors.same();
-            });
-    ActorRef<DeadLetter> subscriber =
-        context.spawn(filter, "dead-letters", DispatcherSelector.sameAsParent());
-    context
-        .getSystem()
-        .eventStream()
-        .tell(new EventStream.Subscribe<>(DeadLetter.class, subscriber));
   }
 
   /** Forwards a message. If the successor has not been spawned yet, it returns as a dead letter. */

@@ -245,9 +245,18 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
     return actorFailure;
   }
 
+  /** Returns whether this call is still open although its actor has failed. */
+  public boolean isOrphaned() {
+    return actorFailure != null && !isFinished();
+  }
+
+  public int instanceId() {
+    return instance.id();
+  }
+
   /** Hands an open call of a failed actor over to its successor. Returns false for other calls. */
   public boolean tryAdopt(Object successor) {
-    boolean orphaned = actorFailure != null && !isFinished();
+    boolean orphaned = isOrphaned();
     if (orphaned) {
       actor = successor;
     }

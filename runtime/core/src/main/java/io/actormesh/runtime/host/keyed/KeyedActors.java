@@ -15,7 +15,6 @@ import io.actormesh.runtime.host.reply.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
-import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -80,12 +79,8 @@ public final class KeyedActors<C> {
    */
   public record Passivate(ActorRef<?> entity) implements Message {}
 
-  /**
-   * A message for a terminated entity.
-   *
-   * @param actorName the URL-encoded key
-   */
-  public record Forward(String actorName, LateMessage message) implements Message {}
+  /** A message for the terminated actor of a key. */
+  public record Forward(String key, LateMessage message) implements Message {}
 
   private enum Tick implements Message {
     CHECK_IDLE,
@@ -322,7 +317,7 @@ public final class KeyedActors<C> {
   }
 
   private Behavior<Message> onForward(Forward forward) {
-    KeyActor<C> actor = actors.get(URLDecoder.decode(forward.actorName(), StandardCharsets.UTF_8));
+    KeyActor<C> actor = actors.get(forward.key());
     if (actor != null && actor.actor != null && actor.isBusy()) {
       actor.actor.unsafeUpcast().tell(forward.message());
     }
