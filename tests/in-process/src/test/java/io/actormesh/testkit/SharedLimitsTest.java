@@ -225,4 +225,28 @@ class SharedLimitsTest {
     assertThat(WORKSHOP.waiting).hasSizeLessThan(20);
     assertServed(narrow, "a");
   }
+
+  @Test
+  void largeRequestsToAHungOperationHaveBoundedMemory(MeshCluster mesh) {
+    ServiceClient<Command> other = mesh.node(0).client(contract("other"));
+    String large = "x".repeat(1 << 20);
+    List<CompletableFuture<Integer>> calls = new ArrayList<>();
+    for (int i = 0; i < 1024 + 2 * DefaultLimits.JVM.callBytes() / large.length(); i++) {
+      String text = i < 1024 ? "" : large;
+      calls.add(other.ask(r -> new Workshop.Direct(text, 1, r)));
+    }
+
+    assertThat(calls.get(calls.size() - 1))
+        .failsWithin(TIMEOUT)
+        .withThrowableThat()
+        .withMessageContaining("bytes; other/direct holds");
+    assertServed(other, large);
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> {
+              WORKSHOP.release();
+              return calls.stream().allMatch(CompletableFuture::isDone);
+            });
+  }
 }

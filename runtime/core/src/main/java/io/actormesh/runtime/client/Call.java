@@ -23,6 +23,7 @@ import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.Work;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
@@ -149,6 +150,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   private volatile @Nullable Outcome outcome;
   private @Nullable ByteBuf payload;
+  private @Nullable Share payloadShare;
   private boolean released;
 
   public final AttemptHistory history = new AttemptHistory();
@@ -262,10 +264,21 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     return payload == null ? null : payload.retainedDuplicate();
   }
 
+  /** Charges the encoded message to a limit until it is released. Returns false if it is denied. */
+  public synchronized boolean tryChargePayload(SharedLimit limit) {
+    if (payload != null && payloadShare == null) {
+      payloadShare = limit.tryAcquire(this, payload.readableBytes(), startedNanos);
+    }
+    return payload == null || payloadShare != null;
+  }
+
   /** Releases this call's reference to the encoded message. */
   public synchronized void releasePayload() {
     released = true;
     if (payload != null) {
+      if (payloadShare != null) {
+        payloadShare.release(payload.readableBytes());
+      }
       payload.release();
       payload = null;
     }

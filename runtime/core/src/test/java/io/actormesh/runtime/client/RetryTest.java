@@ -254,4 +254,21 @@ class RetryTest {
       assertThat(caller.called).hasSize(2);
     }
   }
+
+  @Test
+  void rejectedOperationLeavesPartOfTheRetryBudget() throws Exception {
+    try (TestClients caller = caller("").instances(READY, READY)) {
+      caller.rejectWith(call -> refusal(RefusalReason.QUEUE_FULL, 2000));
+      for (int i = 0; i < 200; i++) {
+        failure(caller.call(SECOND));
+      }
+
+      assertThat(failure(caller.call(SECOND)).getMessage())
+          .containsPattern("retry budget is exhausted; errands/.* holds the largest share");
+      assertThat(caller.clients.retriesLeft("errands")).isBetween(20L, 25L);
+
+      caller.advance(Duration.ofSeconds(12));
+      assertThat(failure(caller.call(SECOND)).attempts()).hasSize(2);
+    }
+  }
 }

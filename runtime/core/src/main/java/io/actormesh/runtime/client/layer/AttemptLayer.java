@@ -85,6 +85,9 @@ final class AttemptLayer implements CallLayer {
     try {
       if (!endpoint.info().local()) {
         call.encode(buffers);
+        if (call.target.limits().rejectIfPayloadExceedsShare(call)) {
+          return;
+        }
       }
     } catch (CodecException e) {
       String message = String.valueOf(e.getMessage());

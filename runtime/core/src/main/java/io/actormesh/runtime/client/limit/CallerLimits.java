@@ -8,6 +8,9 @@ import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.quota.CallerQuotas;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.limit.CallLimiter;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.CallLimit;
@@ -25,6 +28,7 @@ import io.actormesh.throttle.RemoteAdmissionLevel;
 import io.actormesh.throttle.share.LimitHolder;
 import io.actormesh.throttle.share.Share;
 import io.actormesh.throttle.share.SharedLimit;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -47,12 +51,16 @@ public final class CallerLimits {
 
   private static final String RATE = "throttle.rate";
 
+  /** The number of calls in flight above which the default limit also bounds their size. */
+  private static final int CALLS_OF_ANY_SIZE = 1024;
+
   private final Supplier<Throttle> throttle;
   private final Ticker ticker;
   private final List<RemoteAdmissionLevel> overloads = new CopyOnWriteArrayList<>();
   private final LimitStats overloadStats = new LimitStats(OVERLOAD);
   private final SharedLimit inFlight;
   private final RefusalCache inFlightRefusals;
+  private final SharedLimit payloads;
   private final RetryShares retryShares;
 
   /** The retry-after hint. It is not synchronized, because a stale value is harmless. */
@@ -114,6 +122,8 @@ public final class CallerLimits {
         new SharedLimit(
             inFlightName, () -> throttle.get().callerInFlight(), limit -> limit == auto, holders);
     inFlightRefusals = new RefusalCache(Reason.IN_FLIGHT, inFlightName);
+    payloads =
+        new SharedLimit("memory.sent-calls", 2 * DefaultLimits.JVM.callBytes(), true, holders);
     retryShares = new RetryShares(holders);
     rate =
         new CallerRate(RATE, () -> throttle.get().rate(), () -> throttle.get().burst(), nowNanos);
@@ -265,6 +275,30 @@ public final class CallerLimits {
     return rejection.limit().equals(inFlight.name())
         ? inFlight.reportRejection(ticker.nowNanos())
         : "";
+  }
+
+  /**
+   * Fails a call if its encoded message, which is kept for retries, does not fit in memory. Returns
+   * whether the call was failed.
+   */
+  public boolean rejectIfPayloadExceedsShare(Call<?> call) {
+    if (inFlight.used() <= CALLS_OF_ANY_SIZE
+        || !inFlight.isDefault()
+        || call.tryChargePayload(payloads)) {
+      return false;
+    }
+    inFlightStats.recordRejection(call.priority);
+    call.fail(
+        FailureCode.CALLER_LIMIT,
+        Started.NO,
+        "The requests of this node's calls to the service have reached the limit of "
+            + payloads.limit()
+            + " bytes"
+            + payloads.reportRejection(ticker.nowNanos())
+            + ".",
+        Duration.ofNanos(lastLatencyNanos),
+        new LimitReached(payloads.name(), payloads.limit(), false));
+    return true;
   }
 
   public RetryShares retryShares() {

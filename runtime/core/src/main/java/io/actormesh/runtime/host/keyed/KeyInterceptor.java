@@ -29,9 +29,28 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
    */
   private @Nullable ArrayDeque<Delivery<C>> deferred;
 
+  private @Nullable RuntimeException startFailure;
+
   KeyInterceptor(Instance<C> instance, String key) {
     super(instance);
     this.key = key;
+  }
+
+  /** Stops the actor if its factory throws. Pekko would log the exception for every key. */
+  @Override
+  public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
+    try {
+      return super.aroundStart(context, target);
+    } catch (RuntimeException e) {
+      startFailure = e;
+      instance.exceptions().log("The actor of " + describe() + " failed to start", e);
+      return Behaviors.stopped();
+    }
+  }
+
+  /** Returns the exception with which the behavior failed to start, or null. */
+  @Nullable RuntimeException startFailure() {
+    return startFailure;
   }
 
   @Override

@@ -382,7 +382,7 @@ public final class KeyedActors<C> {
     }
   }
 
-  private Behavior<Message> onTerminated(Terminated signal, @Nullable Throwable cause) {
+  private Behavior<Message> onTerminated(Terminated signal, @Nullable Throwable thrown) {
     KeyActor<C> actor = byRef.remove(signal.getRef());
     if (actor == null) {
       return Behaviors.same();
@@ -395,6 +395,7 @@ public final class KeyedActors<C> {
     actor.actor = null;
     actor.stopping = false;
     KeyInterceptor<C> interceptor = requireNonNull(actor.interceptor);
+    Throwable cause = thrown == null ? interceptor.startFailure() : thrown;
     boolean startFailed = !stopRequested && !interceptor.wasReady();
     Refusal refusal = RefusalMessages.stopped();
     if (cause != null) {
@@ -448,6 +449,9 @@ public final class KeyedActors<C> {
             : actor.backoff.afterFailure(now - actor.spawnedNanos, instance.restartPolicy());
     Duration delay = actor.backoff.delay(instance.restartPolicy());
     actor.notBeforeNanos = now + delay.toNanos();
+    if (requireNonNull(actor.interceptor).startFailure() != null) {
+      return;
+    }
     context
         .getLog()
         .warn(
