@@ -189,7 +189,7 @@ public final class OutlierDetector {
     int peers = 0;
     int failing = 0;
     for (Endpoint peer : current.endpoints().endpoints()) {
-      // Peers without recent calls, such as those outside this node's subset, are no evidence.
+      // Peers without recent calls, such as those outside this node's subset, are not counted.
       if (!peer.equals(endpoint) && peer.ejection().tally().answering(nowNanos)) {
         peers++;
         failing += peer.ejection().streak().hasFailedRecently(nowNanos) ? 1 : 0;

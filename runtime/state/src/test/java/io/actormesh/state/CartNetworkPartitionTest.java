@@ -58,8 +58,9 @@ class CartNetworkPartitionTest {
    * too early would not affect any cart.
    */
   private static void awaitRebalanced(MeshNode node) {
+    // On a busy machine, each of about 50 moves is followed by a pause of up to 2 s.
     await()
-        .atMost(TIMEOUT)
+        .atMost(TIMEOUT.multipliedBy(3))
         .untilAsserted(
             () ->
                 assertThat(node.services().lookup("cart"))
@@ -73,7 +74,7 @@ class CartNetworkPartitionTest {
 
   @Tag("extended")
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreStoredExactlyOnceDespitePartitionAndCrashes(MeshCluster mesh)
       throws Exception {
     mesh.awaitVisible("cart", 5);

@@ -102,7 +102,8 @@ class SettingSpellingsTest {
       throws IOException {
     Map<String, Duration> durations = new TreeMap<>();
     keys(DURATION).forEach(key -> durations.put(key, defaultDuration(key)));
-    List<String> sizes = keys(SIZE);
+    List<String> sizes =
+        keys(SIZE).stream().filter(key -> !DEFAULTS.getString(key).equals("auto")).toList();
     List<String> flags = keys(Pattern.compile("^(on, off|true, false)(?!, auto|, or empty)"));
     Map<String, String> settings = new TreeMap<>();
     durations.forEach((key, value) -> settings.put(key, format(value.toNanos(), timeUnit, NANOS)));

@@ -98,7 +98,7 @@ final class SurgeDetector {
       if (later.minProcessingNanos <= earlier.minProcessingNanos) {
         return false;
       }
-      // The first stage may include requests from before a slowdown, so it is no reference.
+      // The first stage may include requests from before a slowdown, so it cannot be the reference.
       if (earlier.equals(stages.peekLast())) {
         return false;
       }

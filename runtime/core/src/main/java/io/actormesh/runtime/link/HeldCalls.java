@@ -42,9 +42,9 @@ final class HeldCalls {
   /** Returns true if a call has acquired its share. Otherwise the call is held or rejected. */
   boolean admit(OutboundCall call, ConnectionShares shares, long nowNanos) {
     ArrayDeque<OutboundCall> earlier = isEmpty() ? null : sequences.get(sequenceOf(call));
-    // A call may follow rejected calls, but must not overtake waiting ones. Rejections are the
-    // price
-    // of serving another operation of the same caller. With a configured window, all calls wait.
+    // A call may follow rejected calls, but must not overtake waiting ones. They are therefore
+    // rejected when the same caller calls another operation. With a configured window, all calls
+    // wait.
     boolean mayGoFirst =
         earlier == null
             || (shares.lastExceeded().isDefault() && !earlier.getFirst().key().equals(call.key()));

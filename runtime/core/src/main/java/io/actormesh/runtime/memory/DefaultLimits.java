@@ -6,7 +6,7 @@ package io.actormesh.runtime.memory;
  * which leaves a sole holder about 80% of it.
  *
  * <p>A policy holds only the resulting number. The defaults are therefore odd numbers of calls or
- * KiB, which tells them from the round numbers that users configure.
+ * KiB, which distinguishes them from the round numbers that users configure.
  *
  * @param calls the limit on the calls to one service, from one node or in one instance
  * @param callBytes the limit on the encoded requests in a queue or on a connection

@@ -235,7 +235,7 @@ class AccessLoggedMeshTest {
     assertThat(status(second)).isEqualTo(503);
     JsonNode rejected = accessLog.awaitEntry(second);
     assertFields(rejected, "outcome", "MESH-INGRESS-LIMIT", "client", "127.0.0.1");
-    assertThat(rejected.has("route")).isFalse();
+    assertFields(rejected, "service", "errand");
     GATE.release(OutcomeService.OPEN);
     assertThat(first.get(20, SECONDS).statusCode()).isEqualTo(200);
     JsonNode line = accessLog.awaitEntry(id);
