@@ -29,11 +29,24 @@ public final class AttemptTally {
   private long firstReplyNanos;
   private volatile long lastReplyNanos;
   private volatile boolean hasReplied;
+  private volatile long lastOverloadNanos;
 
   /** Records an attempt that received a reply. */
   public void answered(long latencyNanos) {
     pendingCounts.getAndAdd(1L << 32 | 1);
     pendingLogLatencySum.getAndAdd(log2(latencyNanos));
+  }
+
+  /** Records an attempt that was rejected because of overload. */
+  public void overloaded(long nowNanos) {
+    failed();
+    lastOverloadNanos = nowNanos;
+  }
+
+  /** Returns whether the endpoint has both replied and shed load in the last 2 seconds. */
+  public boolean isShedding(long nowNanos) {
+    long last = lastOverloadNanos;
+    return last != 0 && nowNanos - last < RECENT_REPLY_NANOS && answering(nowNanos);
   }
 
   /** Records an attempt that failed. */

@@ -171,7 +171,7 @@ public final class OutlierDetector {
       // An overload rejection lowers the success rate but does not count as a consecutive failure.
       // It therefore leads to an ejection only if the overload persists while other endpoints have
       // capacity.
-      case OVERLOADED -> ejection.tally().failed();
+      case OVERLOADED -> ejection.tally().overloaded(nowNanos);
       case UNKNOWN -> {}
     }
     return 0;
@@ -295,12 +295,23 @@ public final class OutlierDetector {
     peers.endpoints().forEach(endpoint -> endpoint.ejection().slowFrom(slow));
     comparison
         .worst()
+        .filter(outlier -> !shedsLikeItsPeers(outlier.endpoint(), active, nowNanos))
         .filter(
             outlier ->
                 EndpointHealthCounts.of(current.endpoints(), current.settings(), nowNanos)
                     .canEject())
         .filter(outlier -> EndpointHealthCounts.of(peers, current.settings(), nowNanos).canEject())
         .ifPresent(outlier -> eject(outlier, current, nowNanos));
+  }
+
+  /**
+   * Returns whether an endpoint and most of its peers shed load, so that all of them are needed.
+   */
+  private static boolean shedsLikeItsPeers(
+      Endpoint endpoint, List<Endpoint> active, long nowNanos) {
+    return endpoint.ejection().tally().isShedding(nowNanos)
+        && 2 * active.stream().filter(each -> each.ejection().tally().isShedding(nowNanos)).count()
+            > active.size();
   }
 
   private static void resetEndpoint(Endpoint endpoint) {

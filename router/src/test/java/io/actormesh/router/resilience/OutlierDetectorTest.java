@@ -320,4 +320,18 @@ class OutlierDetectorTest {
 
     assertThat(traffic.events).isEmpty();
   }
+
+  @Test
+  void overloadOfAllEndpointsEjectsNone() {
+    for (int round = 0; round < 5000; round++) {
+      traffic.advance(Duration.ofMillis(2));
+      for (int i = 0; i < 3; i++) {
+        boolean answered = round % (i == 0 ? 10 : 2) == 0;
+        traffic.detector.onAttemptCompleted(
+            traffic.endpoints.get(i), answered ? ANSWERED : OVERLOADED, 5, traffic.nowNanos());
+      }
+    }
+
+    assertThat(traffic.events).isEmpty();
+  }
 }

@@ -398,7 +398,18 @@ public final class CallAttempt<C> extends OutboundCall {
     endpoint.load().end();
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
-    call.target.route().onAttemptCompleted(endpoint, result, latencyNanos, retryAfterNanos, now);
+    // A sheddable call waits behind all other calls, so its queue time and its rejection say
+    // nothing
+    // about how the endpoint would serve them. The load reports still reflect its queue.
+    boolean sheddable = call.priority == Priority.SHEDDABLE && call.external == null;
+    call.target
+        .route()
+        .onAttemptCompleted(
+            endpoint,
+            sheddable && result == AttemptResult.OVERLOADED ? AttemptResult.UNKNOWN : result,
+            sheddable ? Math.max(1, latencyNanos - 1000L * queuedMicros()) : latencyNanos,
+            retryAfterNanos,
+            now);
     if (result == AttemptResult.ANSWERED) {
       if (call.session != null) {
         call.session.bind(call.bound(), endpoint.id().hash());
