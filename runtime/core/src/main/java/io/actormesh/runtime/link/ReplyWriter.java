@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 
 /**
  * Collects replies from any thread and writes them in batches to minimize flushes. The caller's
@@ -30,6 +31,8 @@ final class ReplyWriter {
   private final FrameWriter writer;
   private final StreamTable streams;
   private final ChunkedWrites chunks;
+  private final ChunkedReplyShares shares;
+  private final LongConsumer onChunksWritten;
   private final Queue<ServerCall> completed = PlatformDependent.newMpscQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Runnable write = this::writeScheduled;
@@ -52,6 +55,8 @@ final class ReplyWriter {
     this.outbox = outbox;
     this.writer = writer;
     this.streams = streams;
+    this.shares = new ChunkedReplyShares(context);
+    this.onChunksWritten = shares::onWritten;
     this.chunks = new ChunkedWrites(context.limits().chunkBytes());
   }
 
@@ -72,6 +77,11 @@ final class ReplyWriter {
   /** Returns the number of bytes of chunked replies that have not been written yet. */
   long waitingBytes() {
     return chunks.waitingBytes();
+  }
+
+  /** Returns the waiting bytes that count against new calls of an operation. */
+  long waitingBytes(OperationKey key) {
+    return shares.isHeldBy(key) ? waitingBytes() : 0;
   }
 
   private void schedule() {
@@ -111,7 +121,7 @@ final class ReplyWriter {
       call = completed.poll();
     }
     writeAccepted();
-    boolean moreChunks = !closed && chunks.write(outbox, writer, id -> {});
+    boolean moreChunks = !closed && chunks.write(outbox, writer, onChunksWritten);
     boolean moreElements = !closed && streams.write();
     outbox.flush();
     connection.reportUnsentBytes();
@@ -175,6 +185,12 @@ final class ReplyWriter {
     int chunk = context.limits().chunkBytes();
     int total = reply.readableBytes();
     boolean more = total > chunk;
+    Refusal overShare = more ? shares.tryAcquire(call, total) : null;
+    if (overShare != null) {
+      writeRefusal(call, overShare);
+      reply.release();
+      return;
+    }
     int error = call.outcome() == ServerCall.Outcome.ERROR ? FrameType.ERROR : 0;
     ByteBuf out = outbox.nextFrameBuffer();
     int start = writer.begin(out, FrameType.REPLY, error | (more ? FrameType.MORE : 0));

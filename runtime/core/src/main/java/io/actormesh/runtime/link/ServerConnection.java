@@ -344,7 +344,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             ? intake.tooManyStreams()
             : key == null
                 ? CallIntake.unknownOperation(operation)
-                : intake.admit(total, more, unsentBytes());
+                : intake.admit(total, more, outbox.unsentBytes() + replies.waitingBytes(key));
     if (refusal == null && streamed) {
       call.argument = streams.openReader(id);
     }

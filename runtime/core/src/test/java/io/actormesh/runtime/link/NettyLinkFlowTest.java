@@ -256,4 +256,31 @@ class NettyLinkFlowTest {
         .allMatch(call -> call.outcomes().contains("NO_CREDIT not started"));
     hanging.forEach(call -> TestInboundHandler.reply(call, "done"));
   }
+
+  @Test
+  void burstOfLargeRepliesLeavesTheConnectionToOtherCalls() {
+    restart(LinkLimits.DEFAULT.withUnsentReplies(2 << 20), LinkLimits.DEFAULT);
+    List<InboundCall> pending = new CopyOnWriteArrayList<>();
+    server.handler.setBehavior(
+        call -> {
+          pending.add(call);
+          if (call.key().service().equals("other")) {
+            // All replies are queued at once, because the handler runs on the event loop.
+            pending
+                .subList(0, 40)
+                .forEach(each -> TestInboundHandler.reply(each, "x".repeat(500_000)));
+          }
+        });
+    List<TestCall> large =
+        IntStream.range(0, 40).mapToObj(i -> sendTo("files", "download", 1)).toList();
+    TestCall healthy = sendTo("other", "say", 1);
+
+    await().until(() -> large.stream().noneMatch(call -> call.outcomes().isEmpty()));
+    TestInboundHandler.reply(pending.get(40), "done");
+
+    awaitOutcome(healthy, "reply done");
+    assertThat(large)
+        .flatMap(TestCall::outcomes)
+        .containsOnly("reply 500000 bytes", "refused REPLY_TOO_LARGE");
+  }
 }
