@@ -162,7 +162,8 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
           Effect().persist(added).thenRun(() -> context.getSelf().tell(new Continue(add)));
       case STASH -> opened ? persistAndReply(add) : Effect().stash();
       case RESTART_TWICE -> {
-        context.getSelf().tell(new Continue(add));
+        // The message has no reply reference, so its failure cannot be attributed to a call.
+        context.getSelf().tell(new Tick(0));
         throw new ArithmeticException("The command fails");
       }
       case THROW_ONCE -> {
@@ -179,8 +180,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
   }
 
   private Effect<Added, Long> onContinue(Add add) {
-    if (add.style() == Style.RESTART_TWICE
-        || (add.style() == Style.RESTART_LATER_ONCE && runs(id).get() == 1)) {
+    if (add.style() == Style.RESTART_LATER_ONCE && runs(id).get() == 1) {
       throw new ArithmeticException("The later message fails");
     }
     return persistAndReply(add);
@@ -191,6 +191,9 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Added, Long>
   }
 
   private Effect<Added, Long> onTick(Tick tick) {
+    if (tick.remaining() == 0) {
+      throw new ArithmeticException("The later message fails");
+    }
     if (tick.remaining() > 1) {
       context.getSelf().tell(new Tick(tick.remaining() - 1));
     }
