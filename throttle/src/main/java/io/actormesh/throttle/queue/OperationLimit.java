@@ -47,7 +47,7 @@ final class OperationLimit {
     return value == UNLIMITED ? 0 : value;
   }
 
-  /** Returns the number of queued requests, without most of those that have already ended. */
+  /** Returns the number of queued requests, capped at the number of requests in flight. */
   int waiting() {
     return Math.min(queued.get(), limiter.inFlight());
   }

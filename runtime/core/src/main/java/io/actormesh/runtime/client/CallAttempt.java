@@ -398,9 +398,8 @@ public final class CallAttempt<C> extends OutboundCall {
     endpoint.load().end();
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
-    // A sheddable call waits behind all other calls, so its queue time and its rejection say
-    // nothing
-    // about how the endpoint would serve them. The load reports still reflect its queue.
+    // A sheddable call waits behind all other calls, so its queue time and its rejection do not
+    // predict the latency of higher priorities. The load reports still reflect its queue.
     boolean sheddable = call.priority == Priority.SHEDDABLE && call.external == null;
     call.target
         .route()

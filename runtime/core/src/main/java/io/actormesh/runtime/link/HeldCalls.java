@@ -19,7 +19,8 @@ final class HeldCalls {
   private static final int MAX_MISSES = 8;
 
   /**
-   * The calls whose order is guaranteed: those of one caller, or for one key, to one service.
+   * A sequence of calls that must start in order. They have the same service, and the same key or
+   * caller.
    *
    * @param chunkedOperation the operation of chunked calls, which others may overtake, or null
    */

@@ -26,7 +26,7 @@ public final class ReplyRefs {
     return search(message, MAX_DEPTH);
   }
 
-  /** Returns the references of {@link #in}, and those in further wrappers or in a batch. */
+  /** Returns the result of {@link #in}. If that is empty, searches twice as deep. */
   static Set<ReplyRef> nestedIn(Object message) {
     Set<ReplyRef> found = in(message);
     return found.isEmpty() ? search(message, 2 * MAX_DEPTH) : found;

@@ -36,8 +36,7 @@ public record FrameLimits(
     return new FrameLimits(
         limits.controlFrames() + furtherResets,
         limits.uri() + 4 * limits.headerBytes(),
-        // A client queues the calls that exceed this limit, even behind those of a service that
-        // hangs.
+        // Clients queue calls at this limit, so a hung service must not be able to reach it.
         maxStreams == DefaultLimits.AUTO ? Math.max(DEFAULT_MAX_STREAMS, capacity) : maxStreams,
         wiring.ticker(),
         wiring.observer());
