@@ -82,6 +82,7 @@ public final class AdmissionQueue<E extends QueuedWork> {
     long remainingNanos = work.timeLeftNanos(nowNanos);
     if (callerTimeout.recordAndCheckTypical(remainingNanos) && limit.value() == 0) {
       queue.checkDeadlineCapacity(limit, maxTimelyRequests(work, remainingNanos));
+      limit.checkStall(remainingNanos, nowNanos);
     }
     Decision decision = limit.tryAdmit(work, nowNanos);
     if (work.isRetry()) {

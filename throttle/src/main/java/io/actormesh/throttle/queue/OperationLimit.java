@@ -6,6 +6,7 @@ import io.actormesh.throttle.Decision;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.adaptive.AdaptiveLimit;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
+import io.actormesh.throttle.adaptive.StallDetector;
 import io.actormesh.throttle.adaptive.SwitchableLimitRule;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -33,11 +34,13 @@ final class OperationLimit {
   final ConcurrencyLimiter limiter;
   final AtomicInteger queued = new AtomicInteger();
   private final AdaptiveLimit limit;
+  private final StallDetector stalls;
   private final WeightedFairShares shares = new WeightedFairShares();
 
   OperationLimit(String name, Supplier<LimitAlgorithm> algorithm, AdmissionLevel level) {
     this.level = level;
-    limit = new AdaptiveLimit(new SwitchableLimitRule(algorithm), 1, UNLIMITED, UNLIMITED);
+    stalls = new StallDetector(new SwitchableLimitRule(algorithm));
+    limit = new AdaptiveLimit(stalls, 1, UNLIMITED, UNLIMITED);
     limiter = new ConcurrencyLimiter(name, limit);
   }
 
@@ -64,6 +67,14 @@ final class OperationLimit {
    */
   void markSaturated() {
     limit.full();
+  }
+
+  /** Activates the limit if far more requests are running than can complete in time. */
+  void checkStall(long timeoutNanos, long nowNanos) {
+    int running = limiter.inFlight() - queued.get();
+    if (stalls.isStalled(running, timeoutNanos, nowNanos)) {
+      limit.late(running);
+    }
   }
 
   Decision tryAdmit(QueuedWork work, long nowNanos) {

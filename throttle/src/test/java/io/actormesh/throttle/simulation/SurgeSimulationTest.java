@@ -268,4 +268,15 @@ class SurgeSimulationTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {5, 10})
+  void surgeWithoutCompletionsIsLimited(double load) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Simulation simulation = atHalfLoad(QueueLocation.SHARED_CPU.behindInstance(seed));
+
+      assertThat(simulation.run(60 * SECOND, t -> CAPACITY * load).goodput() / CAPACITY)
+          .isGreaterThan(0.95);
+    }
+  }
 }
