@@ -28,10 +28,15 @@ final class DeficitRoundRobin {
    */
   private static final int MAX_SKIPPED_ROUNDS = 16;
 
+  /** The length up to which a flow can be expedited, which bounds a heavy caller's advantage. */
+  private static final int MAX_EXPEDITED_FLOW = 4;
+
   private final FlowTable flows = new FlowTable();
   private final ArrayDeque<Flow> newFlows = new ArrayDeque<>();
   private final ArrayDeque<Flow> oldFlows = new ArrayDeque<>();
+  private final ArrayDeque<QueuedWork> expedited = new ArrayDeque<>();
   private @Nullable Flow current;
+  private int consecutiveExpeditedTurns;
   private int consecutiveNewTurns;
   private int queued;
 
@@ -45,11 +50,20 @@ final class DeficitRoundRobin {
     return queued == 0;
   }
 
-  void add(QueuedWork entry) {
+  /**
+   * Adds a request to its flow.
+   *
+   * @param expedite whether the flow takes precedence until this request has been taken. The whole
+   *     flow advances, because the requests of a caller must stay in order
+   */
+  void add(QueuedWork entry, boolean expedite) {
     queued++;
     Flow flow = flows.getOrCreate(entry.flow());
     flow.add(entry);
     flow.weight = entry.weight();
+    if (expedite && flow.size <= MAX_EXPEDITED_FLOW) {
+      expedited.add(entry);
+    }
     if (!flow.scheduled) {
       flow.scheduled = true;
       flow.deficitNanos = quantumNanos;
@@ -63,6 +77,18 @@ final class DeficitRoundRobin {
    */
   Flow next() {
     queued--;
+    while (!expedited.isEmpty() && expedited.element().taken) {
+      expedited.remove();
+    }
+    if (!expedited.isEmpty() && consecutiveExpeditedTurns++ < MAX_CONSECUTIVE_NEW_TURNS) {
+      current = flows.getOrCreate(expedited.element().flow());
+      return current;
+    }
+    consecutiveExpeditedTurns = 0;
+    return nextInTurn();
+  }
+
+  private Flow nextInTurn() {
     while (true) {
       boolean isNew =
           !newFlows.isEmpty()
@@ -113,6 +139,7 @@ final class DeficitRoundRobin {
     consecutiveNewTurns = 0;
     newFlows.forEach(this::remove);
     oldFlows.forEach(this::remove);
+    expedited.clear();
     newFlows.clear();
     oldFlows.clear();
   }

@@ -134,7 +134,7 @@ public final class FairQueue<E extends QueuedWork> {
     while (next != null) {
       QueuedWork entry = next;
       next = entry.next;
-      scheduler.add(entry);
+      scheduler.add(entry, oldest != null && entry.isBystanderOf(oldest));
       if (newest == null) {
         oldest = entry;
       } else {

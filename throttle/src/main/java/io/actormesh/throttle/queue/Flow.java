@@ -25,6 +25,8 @@ final class Flow {
   /** Whether this flow is in the scheduler's list of new flows or its list of old flows. */
   boolean scheduled;
 
+  int size;
+
   private @Nullable QueuedWork oldest;
   private @Nullable QueuedWork newest;
 
@@ -33,6 +35,7 @@ final class Flow {
   }
 
   void add(QueuedWork entry) {
+    size++;
     QueuedWork last = newest;
     entry.next = null;
     entry.previous = last;
@@ -60,6 +63,7 @@ final class Flow {
 
   /** Removes a request of this flow. */
   void remove(QueuedWork entry) {
+    size--;
     if (entry.previous == null) {
       oldest = entry.next;
     } else {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * needs no separate node allocation.
  */
 public abstract class QueuedWork implements Work {
+  private static final int BYSTANDER_RATIO = 4;
 
   /**
    * The next request in the same list, which is either the queue's stack of newly added requests or
@@ -76,6 +77,15 @@ public abstract class QueuedWork implements Work {
 
   OperationLimit limit() {
     return requireNonNull(limit);
+  }
+
+  /**
+   * Returns whether the operation of another request has far more queued requests than this one.
+   */
+  boolean isBystanderOf(QueuedWork other) {
+    return limit != null
+        && other.limit != null
+        && BYSTANDER_RATIO * limit.queued.get() < other.limit.queued.get();
   }
 
   void onTaken(long queueDelayNanos) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.throttle.Limiter.Outcome;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AdmissionQueueTest {
@@ -13,10 +15,16 @@ class AdmissionQueueTest {
   private static final class Request extends QueuedWork {
     private final String operation;
     private final long arrivedNanos;
+    private int caller;
 
     Request(String operation, long arrivedNanos) {
       this.operation = operation;
       this.arrivedNanos = arrivedNanos;
+    }
+
+    @Override
+    public int flow() {
+      return caller;
     }
 
     @Override
@@ -77,5 +85,24 @@ class AdmissionQueueTest {
 
     assertThat(database).hasSizeLessThan(200);
     assertThat(queue.cut(database.element())).isPositive();
+  }
+
+  private Request enqueue(String operation, int caller) {
+    Request request = new Request(operation, 0);
+    request.caller = caller;
+    assertThat(queue.tryAdmit(request, 0).admitted()).isTrue();
+    queue.add(request);
+    return request;
+  }
+
+  @Test
+  void requestPassesTheBacklogOfAnotherOperationButNotItsOwnCaller() {
+    List<Request> reports =
+        IntStream.range(0, 60).mapToObj(caller -> enqueue("report", caller)).toList();
+    Request read = enqueue("read", 50);
+
+    assertThat(queue.take(false, 0)).isSameAs(reports.get(50));
+    assertThat(queue.take(false, 0)).isSameAs(read);
+    assertThat(queue.take(false, 0)).isSameAs(reports.get(0));
   }
 }
