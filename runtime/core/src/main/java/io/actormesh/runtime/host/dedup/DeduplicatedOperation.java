@@ -11,6 +11,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.reply.ReplySender;
+import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;

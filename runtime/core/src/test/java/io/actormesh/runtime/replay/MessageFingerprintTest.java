@@ -1,4 +1,4 @@
-package io.actormesh.runtime.host.dedup;
+package io.actormesh.runtime.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.actormesh.runtime.host.dedup;
+package io.actormesh.runtime.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -35,26 +35,26 @@ import org.jspecify.annotations.Nullable;
  *   <li>The trailing zeros of a {@code BigDecimal} are irrelevant.
  * </ul>
  */
-final class MessageFingerprint {
+public final class MessageFingerprint {
 
   private static final int HASH_BYTES = 16;
 
   private final CompositeShape message;
   private final Map<CompositeShape, int[]> componentsByName = new ConcurrentHashMap<>();
 
-  MessageFingerprint(CompositeShape message) {
+  public MessageFingerprint(CompositeShape message) {
     this.message = message;
   }
 
   /** Returns the hash of a message. The salt prevents guessing a message from its stored hash. */
-  ByteString of(Object value, String salt) {
+  public ByteString of(Object value, String salt) {
     MessageDigest digest = newDigest();
     putText(digest, salt);
     put(digest, message, value);
     return finish(digest);
   }
 
-  static ByteString ofText(String text) {
+  public static ByteString ofText(String text) {
     MessageDigest digest = newDigest();
     putText(digest, text);
     return finish(digest);
