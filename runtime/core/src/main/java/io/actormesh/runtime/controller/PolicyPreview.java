@@ -3,11 +3,13 @@ package io.actormesh.runtime.controller;
 import io.actormesh.runtime.policy.EffectivePolicy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The effects that a policy change would have.
@@ -55,7 +57,30 @@ public record PolicyPreview(
       String service, String key, Object now, Object then, List<String> nodes) {
 
     public Difference {
+      now = canonical(now);
+      then = canonical(then);
       nodes = List.copyOf(nodes);
+    }
+
+    /** Undoes the transport, which yields Scala collections and the smallest integer type. */
+    private static Object canonical(Object value) {
+      if (value instanceof scala.collection.Map<?, ?> entries) {
+        return canonical(CollectionConverters.asJava(entries));
+      }
+      if (value instanceof scala.collection.Seq<?> items) {
+        return canonical(CollectionConverters.asJava(items));
+      }
+      if (value instanceof Map<?, ?> entries) {
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        entries.forEach((name, entry) -> copy.put(name, canonical(entry)));
+        return copy;
+      }
+      if (value instanceof Collection<?> items) {
+        return items.stream().map(Difference::canonical).toList();
+      }
+      return value instanceof Long number && number == number.intValue()
+          ? (Object) number.intValue()
+          : value;
     }
 
     Difference forOperation(String operation) {
