@@ -141,6 +141,13 @@ final class ClassLayout implements TypeLayout {
   }
 
   @Override
+  public Optional<MethodHandle> restorer(MethodHandle create) throws ReflectiveOperationException {
+    return type.isRecord() || fields.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ClassRestorer(type, create, fields).asHandle());
+  }
+
+  @Override
   public List<MethodHandle> getters() throws ReflectiveOperationException {
     MethodHandle exactClass =
         MethodHandles.lookup().bind(this, "requireExactClass", MethodType.genericMethodType(1));

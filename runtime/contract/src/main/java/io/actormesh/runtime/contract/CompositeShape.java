@@ -26,7 +26,11 @@ public final class CompositeShape implements Shape {
    */
   public static final Object INITIAL_VALUE = new Object();
 
+  /** The default of a component that the sender or the stored value lacks. */
+  record Missing(@Nullable Object value) {}
+
   private final Class<?> rawType;
+  private final boolean plainClass;
   private final List<Class<?>> typeArguments;
   private List<Declaration> declarations = List.of();
   private List<Component> components = List.of();
@@ -49,6 +53,7 @@ public final class CompositeShape implements Shape {
 
   CompositeShape(ResolvedType type) {
     this.rawType = type.raw();
+    this.plainClass = !rawType.isRecord() && !rawType.isEnum();
     this.typeArguments = type.flatArguments();
   }
 
@@ -105,6 +110,28 @@ public final class CompositeShape implements Shape {
    */
   public Object create(@Nullable Object[] values) {
     return create(values, null, null);
+  }
+
+  /**
+   * Recreates a value that was sent or stored. Unlike after {@link #create}, the fields of a plain
+   * class have the given values, whatever its constructor and setters make of them.
+   */
+  public Object restore(@Nullable Object[] values) {
+    return restore(values, null, null);
+  }
+
+  /** Marks a default for {@link #restore}, which the constructor may replace with its own. */
+  public @Nullable Object missing(@Nullable Object defaultValue) {
+    return isPlainClass() ? new Missing(defaultValue) : defaultValue;
+  }
+
+  /** Returns whether the type is neither a record nor an enum. */
+  public boolean isPlainClass() {
+    return plainClass;
+  }
+
+  Object restore(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object argument) {
+    return requireNonNull(access).restore(values, replyTo, argument);
   }
 
   /** Returns the value of the component at the given position in {@link #components()}. */

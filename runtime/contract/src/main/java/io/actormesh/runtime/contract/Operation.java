@@ -295,6 +295,21 @@ public final class Operation<C> {
   }
 
   /**
+   * Recreates a message that a caller has sent; see {@link CompositeShape#restore}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public C restore(
+      @Nullable Object[] fieldValues,
+      @Nullable ActorRef<?> replyTo,
+      @Nullable Source<?, NotUsed> stream) {
+    return messageType.cast(
+        message.restore(
+            fieldValues, replyTo, stream == null && argument != null ? NO_ARGUMENT : stream));
+  }
+
+  /**
    * Returns a copy of the message with the given reply reference. A one-way message is returned
    * unchanged.
    */

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ final class RecordAccess {
       MethodHandles.dropArguments(MethodHandles.constant(Object.class, null), 0, Object.class);
 
   private final MethodHandle constructor; // (Object replyTo, Object argument, Object[]) -> Object
+  private final MethodHandle restorer; // The same type as the constructor.
   private final MethodHandle replyToReplacer; // (Object message, Object replyTo) -> Object
   private final MethodHandle argumentReplacer; // (Object message, Object argument) -> Object
   private final MethodHandle argument; // (Object message) -> Object
@@ -29,10 +31,12 @@ final class RecordAccess {
 
   private RecordAccess(
       MethodHandle constructor,
+      MethodHandle restorer,
       List<MethodHandle> accessors,
       RecordCopyHandles copies,
       SuppliedComponents supplied) {
     this.constructor = constructor;
+    this.restorer = restorer;
     this.replyToReplacer = copies.replacing(supplied.reply());
     this.argumentReplacer = copies.replacing(supplied.argument());
     this.argument = getter(accessors, supplied.argument());
@@ -62,8 +66,14 @@ final class RecordAccess {
       throws ReflectiveOperationException {
     MethodHandle canonical = layout.creator();
     List<MethodHandle> all = layout.getters();
+    Optional<MethodHandle> exact = layout.restorer(canonical);
+    MethodHandle constructor = spread(canonical, supplied);
     return new RecordAccess(
-        spread(canonical, supplied), all, new RecordCopyHandles(canonical, all), supplied);
+        constructor,
+        exact.map(handle -> spread(handle, supplied)).orElse(constructor),
+        all,
+        new RecordCopyHandles(exact.orElse(canonical), all),
+        supplied);
   }
 
   /**
@@ -71,16 +81,28 @@ final class RecordAccess {
    * does not accept null.
    */
   Object create(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object streamed) {
+    return instantiate(constructor, values, replyTo, streamed);
+  }
+
+  Object restore(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object streamed) {
+    return instantiate(restorer, values, replyTo, streamed);
+  }
+
+  private Object instantiate(
+      MethodHandle handle,
+      @Nullable Object[] values,
+      @Nullable Object replyTo,
+      @Nullable Object streamed) {
     if (replyTo != null || !hasReply) {
-      return construct(values, replyTo, streamed);
+      return construct(handle, values, replyTo, streamed);
     }
     if (needsReplyTo) {
-      return construct(values, PlaceholderRef.INSTANCE, streamed);
+      return construct(handle, values, PlaceholderRef.INSTANCE, streamed);
     }
     try {
-      return construct(values, null, streamed);
+      return construct(handle, values, null, streamed);
     } catch (RuntimeException | AssertionError rejected) {
-      Object created = construct(values, PlaceholderRef.INSTANCE, streamed);
+      Object created = construct(handle, values, PlaceholderRef.INSTANCE, streamed);
       needsReplyTo = true;
       return created;
     }
@@ -94,10 +116,13 @@ final class RecordAccess {
     }
   }
 
-  private Object construct(
-      @Nullable Object[] values, @Nullable Object replyTo, @Nullable Object streamed) {
+  private static Object construct(
+      MethodHandle handle,
+      @Nullable Object[] values,
+      @Nullable Object replyTo,
+      @Nullable Object streamed) {
     try {
-      return (Object) constructor.invokeExact(replyTo, streamed, values);
+      return (Object) handle.invokeExact(replyTo, streamed, values);
     } catch (Throwable thrown) {
       throw unchecked(thrown);
     }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.contract;
 
 import java.lang.invoke.MethodHandle;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The properties of a record, class or enum, and the means to read them and to create an instance.
@@ -26,6 +27,12 @@ interface TypeLayout {
 
   /** Returns a handle that takes one argument for each property and returns an instance. */
   MethodHandle creator() throws ReflectiveOperationException;
+
+  /** Returns the handle for {@link CompositeShape#restore}, or empty if the creator serves. */
+  default Optional<MethodHandle> restorer(MethodHandle creator)
+      throws ReflectiveOperationException {
+    return Optional.empty();
+  }
 
   /**
    * Returns one handle for each property. Each takes an {@code Object}, and returns the type of the

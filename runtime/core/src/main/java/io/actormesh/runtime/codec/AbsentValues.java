@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Default values for fields that are absent on the wire. Nulls, empty optionals and empty
- * collections are not sent. A missing field, including a field that an older node does not have, is
+ * Default values for fields that are absent on the wire. Empty optionals, empty collections and
+ * most nulls are not sent. A missing field, including a field that an older node does not have, is
  * read as empty, null or zero.
  */
 final class AbsentValues {
@@ -79,5 +79,29 @@ final class AbsentValues {
    */
   static Collection<Object> newCollection(boolean unique) {
     return unique ? new LinkedHashSet<>() : new ArrayList<>();
+  }
+
+  /**
+   * Returns whether a null component is marked on the wire, because a missing one could be read as
+   * another value. The marker is an additional field, which earlier releases skip.
+   */
+  static boolean marksNull(CompositeShape owner, int component) {
+    return isContainer(owner, component)
+        || (owner.isPlainClass() && !owner.declaration(component).assigned());
+  }
+
+  /** Returns the value of a null marker, which lets a nullable component become an optional one. */
+  static boolean isContainer(CompositeShape owner, int component) {
+    Shape shape = owner.components().get(component).shape();
+    return shape instanceof Shape.Items
+        || shape instanceof Shape.Entries
+        || shape instanceof Shape.Maybe;
+  }
+
+  /** Returns whether a marked null applies. The sender's version of the component may differ. */
+  static boolean acceptsNull(CompositeShape owner, int component, boolean wasContainer) {
+    return wasContainer == isContainer(owner, component)
+        && !owner.components().get(component).shape().rawType().isPrimitive()
+        && !owner.declaration(component).nonNull();
   }
 }

@@ -121,10 +121,10 @@ public final class ContractSelfCheck {
             codecUnderTest::decode);
   }
 
-  private static <T> Optional<T> trySample(Supplier<T> supplier) {
+  static <T> Optional<T> trySample(Supplier<T> supplier) {
     try {
       return Optional.of(supplier.get());
-    } catch (RuntimeException rejected) {
+    } catch (RuntimeException | AssertionError rejected) {
       return Optional.empty();
     }
   }
@@ -162,7 +162,7 @@ public final class ContractSelfCheck {
     }
   }
 
-  private static String describeChange(Shape shape, Object sample, Object decoded) {
+  static String describeChange(Shape shape, Object sample, Object decoded) {
     if (shape instanceof CompositeShape composite) {
       for (int i = 0; i < composite.components().size(); i++) {
         if (!Objects.deepEquals(composite.value(sample, i), composite.value(decoded, i))) {

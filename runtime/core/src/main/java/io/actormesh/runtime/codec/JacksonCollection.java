@@ -26,7 +26,7 @@ final class JacksonCollection extends JacksonValue {
     out.writeStartArray();
     for (Object item : (Collection<?>) value) {
       try {
-        element.writeNonNull(out, item);
+        element.writeElement(out, item);
       } catch (IOException | RuntimeException thrown) {
         throw FieldProblem.whileWriting(thrown).atIndex(index);
       }
@@ -50,7 +50,7 @@ final class JacksonCollection extends JacksonValue {
       if (in.currentToken() == null) {
         throw unexpected(in, "an element");
       }
-      if (!items.add(element.read(in)) && format == JacksonFormat.JSON) {
+      if (!items.add(element.readElement(in, format)) && format == JacksonFormat.JSON) {
         throw FieldProblem.unreadable("duplicate element in a set");
       }
     } catch (IOException | RuntimeException thrown) {

@@ -29,7 +29,7 @@ final class JacksonMap extends JacksonValue {
       String key = keys.text(entry.getKey());
       try {
         out.writeFieldName(key);
-        value.writeNonNull(out, entry.getValue());
+        value.writeElement(out, entry.getValue());
       } catch (IOException | RuntimeException thrown) {
         throw FieldProblem.whileWriting(thrown).atKey(key);
       }
@@ -53,7 +53,7 @@ final class JacksonMap extends JacksonValue {
       Object parsed =
           keys.read(format == JacksonFormat.JSON ? JacksonScalars.requireWellFormed(key) : key);
       in.nextToken();
-      if (entries.put(parsed, value.read(in)) != null) {
+      if (entries.put(parsed, value.readElement(in, format)) != null) {
         throw FieldProblem.unreadable("duplicate map key");
       }
     } catch (IOException | RuntimeException thrown) {

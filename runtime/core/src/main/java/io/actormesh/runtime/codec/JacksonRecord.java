@@ -22,6 +22,9 @@ final class JacksonRecord extends JacksonValue {
    */
   static final Object UNREAD = new Object();
 
+  /** The prefix of the field that marks a component as null. */
+  private static final String NULL_MARKER = "!";
+
   private final CompositeShape shape;
 
   private final Component[] components;
@@ -70,6 +73,8 @@ final class JacksonRecord extends JacksonValue {
     if (value != null && !AbsentValues.isAbsent(value)) {
       out.writeFieldName(names[i]);
       values[i].write(out, value);
+    } else if (value == null && AbsentValues.marksNull(shape, i)) {
+      out.writeBooleanField(NULL_MARKER + components[i].name(), AbsentValues.isContainer(shape, i));
     }
   }
 
@@ -96,8 +101,7 @@ final class JacksonRecord extends JacksonValue {
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       int position = position(name, next);
       if (position < 0) {
-        in.nextToken();
-        in.skipChildren();
+        readUnknown(in, name, fields);
       } else {
         readField(in, fields, position);
         next = position + 1;
@@ -106,12 +110,22 @@ final class JacksonRecord extends JacksonValue {
     expect(in, JsonToken.END_OBJECT, "a field name");
   }
 
+  private void readUnknown(JsonParser in, String name, @Nullable Object[] fields)
+      throws IOException {
+    boolean wasContainer = in.nextToken() == JsonToken.VALUE_TRUE;
+    in.skipChildren();
+    int marked = name.startsWith(NULL_MARKER) ? position(name.substring(1)) : -1;
+    if (marked >= 0 && AbsentValues.acceptsNull(shape, marked, wasContainer)) {
+      fields[marked] = null;
+    }
+  }
+
   /** Replaces each unread field with its default value. */
   @Nullable Object[] applyDefaults(@Nullable Object[] fields) {
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == UNREAD) {
 
-        fields[i] = AbsentValues.missingValue(shape, i, false);
+        fields[i] = shape.missing(AbsentValues.missingValue(shape, i, false));
       }
     }
     return fields;
@@ -144,7 +158,7 @@ final class JacksonRecord extends JacksonValue {
 
   private Object create(@Nullable Object[] fields) {
     try {
-      return shape.create(fields);
+      return shape.restore(fields);
     } catch (RuntimeException e) {
       throw SecretFields.rejectedBy(shape, e);
     }

@@ -105,7 +105,7 @@ final class JacksonScalars {
     }
     if (scalar.rawType() == String.class) {
       return new Simple(
-          (out, v) -> out.writeString((String) v),
+          (out, v) -> CborText.write(out, (String) v),
           format == JacksonFormat.JSON
               ? in -> requireWellFormed(text(in, "string"))
               : in -> text(in, "string"));
@@ -115,7 +115,7 @@ final class JacksonScalars {
             .orElseThrow(() -> new IllegalArgumentException("scalar: " + scalar.name()));
     Class<?> type = scalar.rawType() == char.class ? Character.class : scalar.rawType();
     return new Simple(
-        (out, v) -> out.writeString(ScalarText.write(type, v)),
+        (out, v) -> CborText.write(out, ScalarText.write(type, v)),
         in -> {
           if (in.currentToken() != JsonToken.VALUE_STRING) {
             throw JacksonValue.unexpected(in, Expected.text(scalar));
@@ -222,6 +222,9 @@ final class JacksonScalars {
   }
 
   private static String text(JsonParser in, String name) throws IOException {
+    if (CborText.isCodeUnits(in)) {
+      return CborText.readCodeUnits(in);
+    }
     JacksonValue.expect(in, JsonToken.VALUE_STRING, name);
     return in.getText();
   }
@@ -231,13 +234,8 @@ final class JacksonScalars {
    * produce an unpaired surrogate, which cannot be encoded as UTF-8 for another node.
    */
   static String requireWellFormed(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))) {
-        if (Character.charCount(text.codePointAt(i)) == 1) {
-          throw FieldProblem.unreadable("text contains an unpaired surrogate");
-        }
-        i++;
-      }
+    if (!CborText.isWellFormed(text)) {
+      throw FieldProblem.unreadable("text contains an unpaired surrogate");
     }
     return text;
   }

@@ -26,15 +26,30 @@ abstract class JacksonValue {
     return false;
   }
 
-  /**
-   * Writes a top-level value or a collection element. Rejects null, because such a value cannot be
-   * omitted.
-   */
+  /** Writes a top-level value. Rejects null, because such a value cannot be omitted. */
   final void writeNonNull(JsonGenerator out, @Nullable Object value) throws IOException {
     if (value == null) {
       throw FieldProblem.unwritable("must not be null");
     }
     write(out, value);
+  }
+
+  /** Writes an element of a collection or a value of a map. */
+  final void writeElement(JsonGenerator out, @Nullable Object value) throws IOException {
+    if (value == null && !acceptsNull()) {
+      out.writeNull();
+    } else {
+      writeNonNull(out, value);
+    }
+  }
+
+  /** Reads an element, which may be null unless it comes from an HTTP client. */
+  final @Nullable Object readElement(JsonParser in, JacksonFormat format) throws IOException {
+    return in.currentToken() == JsonToken.VALUE_NULL
+            && format != JacksonFormat.JSON
+            && !acceptsNull()
+        ? null
+        : read(in);
   }
 
   static void expect(JsonParser in, JsonToken token, String expected) throws IOException {

@@ -13,7 +13,10 @@ final class KryoBounds {
    * Reads a varint count of items, each of which occupies at least {@code minBytesPerItem} bytes.
    */
   static int readCount(Input in, int minBytesPerItem) {
-    int count = in.readVarInt(true);
+    return requireCount(in, in.readVarInt(true), minBytesPerItem);
+  }
+
+  static int requireCount(Input in, int count, int minBytesPerItem) {
     if (count < 0 || count > (in.limit() - in.position()) / minBytesPerItem) {
       throw invalidLength(count);
     }

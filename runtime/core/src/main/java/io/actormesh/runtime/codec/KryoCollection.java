@@ -21,11 +21,11 @@ final class KryoCollection extends KryoValue {
   @Override
   public void write(Kryo kryo, Output out, Object value) {
     Collection<?> items = (Collection<?>) value;
-    out.writeVarInt(items.size(), true);
+    boolean nullable = KryoCalls.writeCount(out, items);
     int index = 0;
     for (Object item : items) {
       try {
-        KryoCalls.write(kryo, out, element, item);
+        KryoCalls.writeElement(kryo, out, element, item, nullable);
       } catch (RuntimeException thrown) {
         throw KryoCalls.whileWriting(thrown).atIndex(index);
       }
@@ -35,14 +35,16 @@ final class KryoCollection extends KryoValue {
 
   @Override
   Object read(Kryo kryo, Input in) {
-    int count = KryoBounds.readCount(in, 1);
+    int header = in.readVarInt(true);
+    boolean nullable = header < -1;
+    int count = KryoBounds.requireCount(in, nullable ? ~header : header, 1);
 
     // Do not presize the collection from the untrusted count. The count is bounded by the payload
     // size, but each element can need more memory than its encoded form.
     Collection<Object> items = AbsentValues.newCollection(unique);
     for (int i = 0; i < count; i++) {
       try {
-        items.add(KryoCalls.read(kryo, in, element));
+        items.add(KryoCalls.readElement(kryo, in, element, nullable));
       } catch (RuntimeException thrown) {
         throw FieldProblem.whileReading(thrown).atIndex(i);
       }

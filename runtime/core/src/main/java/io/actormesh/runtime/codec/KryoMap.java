@@ -20,11 +20,11 @@ final class KryoMap extends KryoValue {
   @Override
   public void write(Kryo kryo, Output out, Object map) {
     Map<?, ?> entries = (Map<?, ?>) map;
-    out.writeVarInt(entries.size(), true);
+    boolean nullable = KryoCalls.writeCount(out, entries.values());
     for (Map.Entry<?, ?> entry : entries.entrySet()) {
       KryoCalls.write(kryo, out, key, entry.getKey());
       try {
-        KryoCalls.write(kryo, out, value, entry.getValue());
+        KryoCalls.writeElement(kryo, out, value, entry.getValue(), nullable);
       } catch (RuntimeException thrown) {
         throw KryoCalls.whileWriting(thrown).atKey(MapKeyText.write(entry.getKey()));
       }
@@ -33,18 +33,20 @@ final class KryoMap extends KryoValue {
 
   @Override
   Object read(Kryo kryo, Input in) {
-    int count = KryoBounds.readCount(in, 2);
+    int header = in.readVarInt(true);
+    boolean nullable = header < -1;
+    int count = KryoBounds.requireCount(in, nullable ? ~header : header, 2);
     Map<Object, Object> entries = new LinkedHashMap<>();
     for (int i = 0; i < count; i++) {
-      readInto(entries, kryo, in);
+      readInto(entries, kryo, in, nullable);
     }
     return entries;
   }
 
-  private void readInto(Map<Object, Object> entries, Kryo kryo, Input in) {
+  private void readInto(Map<Object, Object> entries, Kryo kryo, Input in, boolean nullable) {
     Object entryKey = KryoCalls.read(kryo, in, key);
     try {
-      if (entries.put(entryKey, KryoCalls.read(kryo, in, value)) != null) {
+      if (entries.put(entryKey, KryoCalls.readElement(kryo, in, value, nullable)) != null) {
         throw FieldProblem.unreadable("duplicate map key");
       }
     } catch (RuntimeException thrown) {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 class KryoRecord extends KryoValue {
   private static final int LENGTH_BYTES = 4;
 
+  /** The value of a component that is marked as null, until all fields have been read. */
+  private static final Object NULL = new Object();
+
   private final CompositeShape shape;
   private final Component[] components;
   private KryoValue[] values = {};
@@ -55,6 +58,10 @@ class KryoRecord extends KryoValue {
         @Nullable Object value = shape.value(record, i);
         if (value != null && !AbsentValues.isAbsent(value)) {
           writeField(kryo, out, i, optional[i] ? ((Optional<?>) value).orElseThrow() : value);
+          count++;
+        } else if (value == null && AbsentValues.marksNull(shape, i)) {
+          out.writeInt(nullMarker(components[i].tag()));
+          out.writeVarInt(AbsentValues.isContainer(shape, i) ? 1 : 0, true);
           count++;
         }
       } catch (RuntimeException thrown) {
@@ -101,7 +108,7 @@ class KryoRecord extends KryoValue {
   Object read(Kryo kryo, Input in) {
     @Nullable Object[] fields = readFields(kryo, in);
     try {
-      return shape.create(fields);
+      return shape.restore(fields);
     } catch (RuntimeException rejected) {
       throw SecretFields.rejectedBy(shape, rejected);
     }
@@ -115,7 +122,7 @@ class KryoRecord extends KryoValue {
       int header = in.readInt();
       int position = position(header & ~KryoFieldFormat.MASK, next);
       if (position < 0) {
-        KryoFieldFormat.of(header).skip(in);
+        readUnknown(in, header, fields);
       } else {
         readField(kryo, in, header, position, fields);
         next = position + 1;
@@ -123,10 +130,26 @@ class KryoRecord extends KryoValue {
     }
     for (int i = 0; i < fields.length; i++) {
       if (fields[i] == null) {
-        fields[i] = AbsentValues.missingValue(shape, i, false);
+        fields[i] = shape.missing(AbsentValues.missingValue(shape, i, false));
+      } else if (fields[i] == NULL) {
+        fields[i] = null;
       }
     }
     return fields;
+  }
+
+  /** Converts a tag to the header of its null marker, whose wire type is a varint, and back. */
+  private static int nullMarker(int tag) {
+    return tag ^ ~KryoFieldFormat.MASK;
+  }
+
+  private void readUnknown(Input in, int header, @Nullable Object[] fields) {
+    int marked = position(nullMarker(header), 0);
+    if (marked < 0) {
+      KryoFieldFormat.of(header).skip(in);
+    } else if (AbsentValues.acceptsNull(shape, marked, in.readVarInt(true) == 1)) {
+      fields[marked] = NULL;
+    }
   }
 
   private int position(int tag, int next) {

@@ -144,7 +144,7 @@ public final class LocalCopies {
 
     @Override
     public Object apply(Object value) {
-      return value.getClass() == shape.rawType() ? shape.create(fields(value)) : value;
+      return value.getClass() == shape.rawType() ? shape.restore(fields(value)) : value;
     }
 
     @Nullable Object[] fields(Object value) {

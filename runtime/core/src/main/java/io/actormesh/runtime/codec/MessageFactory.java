@@ -16,9 +16,7 @@ final class MessageFactory {
       @Nullable ActorRef<?> replyTo,
       @Nullable Source<?, NotUsed> argument) {
     try {
-      return argument == null
-          ? operation.create(fields, replyTo)
-          : operation.create(fields, replyTo, argument);
+      return operation.restore(fields, replyTo, argument);
     } catch (RuntimeException rejected) {
       throw SecretFields.rejectedBy(operation.message(), rejected).toCodecException();
     }

@@ -32,8 +32,15 @@ final class SampleValues {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
   private final int round;
+  private final Instant start;
 
   SampleValues(int round) {
+    // A recent date passes a plausibility check in a record's constructor.
+    this(round, Instant.ofEpochSecond(1_700_000_000L));
+  }
+
+  SampleValues(int round, Instant start) {
+    this.start = start;
     this.round = round;
   }
 
@@ -131,8 +138,7 @@ final class SampleValues {
   }
 
   private Optional<Object> time(Class<?> type) {
-    // Use a recent date, so that the sample passes a plausibility check in a record's constructor.
-    Instant instant = Instant.ofEpochSecond(1_700_000_000L + round);
+    Instant instant = start.plusSeconds(round);
     var offset = instant.atOffset(ZoneOffset.UTC);
     return switch (type.getSimpleName()) {
       case "Instant" -> Optional.of(instant);

@@ -139,7 +139,7 @@ public final class OperationBinding<C> {
       Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
     C message = operation.messageType().cast(body);
     if (localFields != null) {
-      return operation.create(localFields.apply(message), replyTo, argument);
+      return operation.restore(localFields.apply(message), replyTo, argument);
     }
     C withStream = argument == null ? message : operation.withArgument(message, argument);
     return replyTo == null ? withStream : operation.withReplyTo(withStream, replyTo);

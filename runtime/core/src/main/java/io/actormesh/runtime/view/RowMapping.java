@@ -1,5 +1,6 @@
 package io.actormesh.runtime.view;
 
+import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
@@ -44,6 +45,7 @@ record RowMapping<R>(
       throw new IllegalArgumentException(
           "rowType: " + type.getName() + " (expected: a record, whose components become columns)");
     }
+    RoundTripWarnings.log(shape);
     List<RowField> fields = shape.components().stream().map(RowField::of).toList();
     List<Column> columns = fields.stream().map(RowField::column).toList();
     Map<String, String> fieldsByColumn = new HashMap<>();

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.ContractSelfCheck;
+import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -167,6 +169,7 @@ public record NodePlan(
     boolean hasViews = !applicationConfig.views().isEmpty();
     StoredState state =
         StoredState.of(hostings, readTypes, hasViews, settings, application, findings);
+    state.checkRoundTrips(findings);
     List<View<?>> views =
         ViewFindings.check(applicationConfig.views(), hostings, state, settings, findings);
     declared.forEach(hosting -> NodeDeduplication.check(hosting, state, findings));
@@ -234,6 +237,16 @@ public record NodePlan(
 
   private static void selfCheck(
       ServiceContract<?> contract, ConfiguredPolicies policies, Findings findings) {
+    contract.operations().stream()
+        .flatMap(
+            operation -> Stream.concat(Stream.of(operation.message()), operation.reply().stream()))
+        .flatMap(RoundTripWarnings::ofMessage)
+        .distinct()
+        .forEach(
+            warning ->
+                findings.add(
+                    Finding.warning(
+                        contract.name(), "contract", warning.problem(), warning.fix())));
     String codec = policies.of(contract.name()).current().codec();
     for (String problem : ContractSelfCheck.check(contract, Codecs.named(codec))) {
       findings.add(

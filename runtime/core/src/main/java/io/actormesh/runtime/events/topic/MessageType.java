@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.topic;
 
+import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shapes;
@@ -15,6 +16,7 @@ public final class MessageType<T> {
   private final TypeSignature signature;
 
   private MessageType(Class<T> type, StoredType stored) {
+    RoundTripWarnings.log(stored.shape());
     this.type = type;
     this.codec = new StoredCodec(stored.shape());
     this.signature =

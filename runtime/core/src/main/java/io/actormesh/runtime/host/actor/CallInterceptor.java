@@ -115,7 +115,12 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
       return call.message();
     } catch (CodecException e) {
       return failUndecodable(call, String.valueOf(e.getMessage()));
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (StackOverflowError e) {
+      return failUndecodable(
+          call,
+          "the message has a cycle or is nested too deeply (StackOverflowError); declare back"
+              + " references transient");
+    } catch (RuntimeException e) {
       return failUndecodable(call, RefusalMessages.describe(e));
     }
   }

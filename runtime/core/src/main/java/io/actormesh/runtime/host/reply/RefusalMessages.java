@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.reply;
 
+import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.host.instance.Instance;
@@ -222,6 +223,11 @@ public final class RefusalMessages {
 
   /** Creates the failure for a call that was in progress when its actor failed. */
   public static Refusal actorFailed(String actor, Throwable cause) {
+    if (StoreFailures.isStoreFailure(cause)
+        && StoreFailures.causes(cause).stream().anyMatch(CodecException.class::isInstance)) {
+      // The value is at fault, so waiting for the database would not help.
+      return Refusal.of(RefusalReason.FAILED, StoreFailures.describeFully(cause));
+    }
     return StoreFailures.isStoreFailure(cause) ? writeFailed(actor, cause) : failed(cause);
   }
 

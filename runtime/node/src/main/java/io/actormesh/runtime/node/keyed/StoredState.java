@@ -2,6 +2,7 @@ package io.actormesh.runtime.node.keyed;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
@@ -157,5 +158,17 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
     return Optional.of(
         SerializerDetails.create(
             "actormesh-state", new StoredTypeBinding(system, new StateSerializer(types)), classes));
+  }
+
+  /** Warns of the stored types whose values would not come back as they were written. */
+  public void checkRoundTrips(Findings findings) {
+    for (StoredType type : writesTypes ? types : List.<StoredType>of()) {
+      RoundTripWarnings.ofStored(type.shape())
+          .forEach(
+              warning ->
+                  findings.add(
+                      Finding.warning(
+                          type.service(), "storing", warning.problem(), warning.fix())));
+    }
   }
 }
