@@ -70,6 +70,9 @@ function ConsumerState({ consumer }: { consumer: Consumer }) {
   if (consumer.failingKeys > 0) {
     return <State tone="bad">failing</State>;
   }
+  if (consumer.paused) {
+    return <State tone="warn">paused</State>;
+  }
   return consumer.missingOn.length > 0 ? (
     <State tone="warn">not running on {consumer.missingOn.join(", ")}</State>
   ) : (

@@ -232,6 +232,7 @@ export interface Consumer {
   failingKeys: number;
   runningOn: string[];
   missingOn: string[];
+  paused?: boolean;
 }
 
 export interface Consumers {

@@ -29,13 +29,18 @@ final class Backfill {
           + " ORDER BY {persistenceId} LIMIT "
           + ROWS;
 
-  /** One statement, so that a concurrent write is visible either in both tables or in neither. */
+  /**
+   * One statement, so that a concurrent write is visible either in both tables or in neither. A
+   * view also gets the events that are only marked as deleted, so that it sees a key without other
+   * events.
+   */
   private static final String INSERT =
       """
       INSERT INTO actormesh_pending
           (consumer_id, partition_id, entity_key, first_number, last_number, since)
         SELECT ?1, ?2, ?3, min({sequenceNumber}), max({sequenceNumber}), ?5 FROM {event_journal}
-          WHERE {persistenceId} = ?4 AND NOT {deleted} AND {sequenceNumber} < coalesce(
+          WHERE {persistenceId} = ?4 AND (NOT {deleted} OR CAST(?6 AS BOOLEAN))
+        AND {sequenceNumber} < coalesce(
             (SELECT first_number FROM actormesh_pending
               WHERE consumer_id = ?1 AND partition_id = ?2 AND entity_key = ?3
               ORDER BY consumer_id, partition_id, entity_key, last_number LIMIT 1),
@@ -72,7 +77,14 @@ final class Backfill {
     for (String key : keys) {
       int partition = source.partitionOf(key);
       String id = source.persistenceId(key);
-      rows.add(insert.arguments(consumer.id(), partition, key, id, now.toEpochMilli()));
+      rows.add(
+          insert.arguments(
+              consumer.id(),
+              partition,
+              key,
+              id,
+              now.toEpochMilli(),
+              consumer.derivedTable().isPresent()));
     }
     Jdbc.batch(transaction, insert.text(), rows);
     long complete =

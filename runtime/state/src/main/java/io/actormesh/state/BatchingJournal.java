@@ -3,6 +3,8 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.state.EventOrigin;
+import io.actormesh.runtime.state.EventOrigins;
 import io.actormesh.runtime.state.StoringService;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,6 +20,7 @@ import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Function1;
@@ -62,7 +65,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
   private final InstantSource clock = InstantSource.system();
-  private final List<WriteExtension> extensions = WriteExtension.all(context().system());
+  private final IdempotencyWrites keys = IdempotencyWrites.get(context().system());
+  private final EventOrigins origins = EventOrigins.of(context().system());
   private final CommitListeners listeners = CommitListeners.of(context().system());
   private final BatchQueue<Insert> writes;
   private final EventDeletion deletion;
@@ -115,12 +119,13 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     String id = messages.head().persistenceId();
     Long beforeGap = highestBeforeGap.remove(id);
     long expected = beforeGap == null ? messages.head().lowestSequenceNr() - 1 : beforeGap;
+    EventOrigin origin = origins.take(context().sender());
     List<Insert> rows = new ArrayList<>();
     List<Try<BoxedUnit>> results = new ArrayList<>();
     for (AtomicWrite write : asJava(messages)) {
       // A serialization error is reported to Pekko as a rejection rather than a failure. Unlike a
       // failure, a rejection guarantees to the actor that the event was not stored.
-      results.add(Try.apply(() -> serialize(write, expected, rows)));
+      results.add(Try.apply(() -> serialize(write, origin, expected, rows)));
     }
     if (results.get(results.size() - 1).isFailure()) {
       highestBeforeGap.put(
@@ -130,8 +135,14 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
     if (rows.isEmpty()) {
       return Future.successful(accepted);
     }
-    addExtraRows(rows);
-    return reportOutcome(rows.get(0).extraRows(), breaker.run(() -> write(id, rows, accepted)));
+    return PooledStatements.<List<ExtraRow>>asScala(
+            keys.extraRows(context().sender()).toCompletableFuture())
+        .flatMap(
+            extraRows -> {
+              rows.set(0, new Insert(rows.get(0).row(), expected, extraRows));
+              return reportOutcome(extraRows, breaker.run(() -> write(id, rows, accepted)));
+            },
+            ExecutionContext.parasitic$.MODULE$);
   }
 
   private static <T> Future<T> reportOutcome(List<ExtraRow> extraRows, Future<T> write) {
@@ -146,18 +157,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
         ExecutionContext.parasitic$.MODULE$);
   }
 
-  /** Attaches the rows of all extensions to the first event of a write. */
-  private void addExtraRows(List<Insert> rows) {
-    List<ExtraRow> extraRows = new ArrayList<>();
-    for (WriteExtension extension : extensions) {
-      extraRows.addAll(extension.extraRows(context().sender()));
-    }
-    if (!extraRows.isEmpty()) {
-      rows.set(0, new Insert(rows.get(0).row(), rows.get(0).expectedHighest(), extraRows));
-    }
-  }
-
-  private BoxedUnit serialize(AtomicWrite write, long expectedHighest, List<Insert> rows) {
+  private BoxedUnit serialize(
+      AtomicWrite write, @Nullable EventOrigin origin, long expectedHighest, List<Insert> rows) {
     listeners.checkPrefix(context().sender().path(), write.persistenceId());
     long now = clock.millis();
     rows.addAll(
@@ -167,7 +168,9 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
                 asJava(write.payload()).stream()
                     .map(
                         event ->
-                            new Insert(JournalRow.of(event, now, serialization), expectedHighest))
+                            new Insert(
+                                JournalRow.of(event, now, serialization).with(origin),
+                                expectedHighest))
                     .toList()));
     return BoxedUnit.UNIT;
   }

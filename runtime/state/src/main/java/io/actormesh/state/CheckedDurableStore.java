@@ -29,23 +29,28 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
 
   private final DurableStateUpdateStore<Object> jdbc;
   private final DatabaseBreaker breaker;
+  private final UnresolvedStates unresolved;
   private final Function<String, CompletionStage<Throwable>> readFailureLookup;
   private final ExecutionContext executor;
 
   CheckedDurableStore(
       DurableStateUpdateStore<Object> jdbc,
       DatabaseBreaker breaker,
+      UnresolvedStates unresolved,
       Function<String, CompletionStage<Throwable>> readFailureLookup,
       ExecutionContext executor) {
     this.jdbc = jdbc;
     this.breaker = breaker;
+    this.unresolved = unresolved;
     this.readFailureLookup = readFailureLookup;
     this.executor = executor;
   }
 
   @Override
   public Future<GetObjectResult<Object>> getObject(String id) {
-    return breaker.run(() -> jdbc.getObject(id)).flatMap(result -> validate(id, result), executor);
+    return breaker
+        .run(() -> unresolved.resolve(id).flatMap(resolved -> jdbc.getObject(id), executor))
+        .flatMap(result -> validate(id, result), executor);
   }
 
   private Future<GetObjectResult<Object>> validate(String id, GetObjectResult<Object> result) {
@@ -60,7 +65,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
 
   @Override
   public Future<Done> upsertObject(String id, long revision, Object state, String tag) {
-    return breaker.run(() -> jdbc.upsertObject(id, revision, state, tag));
+    return breaker.run(() -> unresolved.track(id, jdbc.upsertObject(id, revision, state, tag)));
   }
 
   @Override

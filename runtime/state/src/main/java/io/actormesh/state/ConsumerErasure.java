@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase.Handled;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -23,14 +24,15 @@ final class ConsumerErasure {
   }
 
   /** Implements {@link StateDatabase#erasureObstacle}. */
-  Optional<String> obstacle(Connection connection, String id) throws SQLException {
+  Optional<String> obstacle(Connection connection, String id, Handled handled) throws SQLException {
     return tables.exist(connection)
-        ? obstacle(connection, id, ConsumerRegistry.of(connection, id))
+        ? obstacle(connection, id, handled, ConsumerRegistry.of(connection, id))
         : Optional.empty();
   }
 
   private static Optional<String> obstacle(
-      Connection connection, String id, List<RegisteredConsumer> consumers) throws SQLException {
+      Connection connection, String id, Handled handled, List<RegisteredConsumer> consumers)
+      throws SQLException {
     for (RegisteredConsumer consumer : consumers) {
       String problem = "Cannot erase " + id + ": the consumer '" + consumer.name() + "' ";
       if (!consumer.active()) {
@@ -38,6 +40,7 @@ final class ConsumerErasure {
             problem + "is still being registered. Try again later, or retire the consumer");
       }
       if (consumer.derivedTable().isEmpty()
+          && !endsWith(connection, consumer, id, handled)
           && PendingKeys.first(connection, consumer, consumer.source().keyOf(id)).isPresent()) {
         return Optional.of(
             problem
@@ -54,13 +57,17 @@ final class ConsumerErasure {
    * @return the number of deleted rows, excluding pending rows
    * @throws IllegalStateException if a consumer still needs the entity's events
    */
-  int erase(Connection transaction, String id, PooledStatements.Work<Integer> deleteEntity)
+  int erase(
+      Connection transaction,
+      String id,
+      Handled handled,
+      PooledStatements.Work<Integer> deleteEntity)
       throws SQLException {
     if (!tables.exist(transaction)) {
       return deleteEntity.execute(transaction);
     }
     List<RegisteredConsumer> consumers = ConsumerRegistry.of(transaction, id);
-    Optional<String> obstacle = obstacle(transaction, id, consumers);
+    Optional<String> obstacle = obstacle(transaction, id, handled, consumers);
     if (obstacle.isPresent()) {
       throw new IllegalStateException(obstacle.get());
     }
@@ -68,6 +75,15 @@ final class ConsumerErasure {
     for (RegisteredConsumer consumer : consumers) {
       if (consumer.derivedTable().isPresent()) {
         deleted += eraseDerived(transaction, consumer, consumer.derivedTable().get(), id);
+      } else if (consumer.name().equals(handled.consumer())) {
+        String key = consumer.source().keyOf(id);
+        Jdbc.update(
+            transaction,
+            "DELETE FROM actormesh_pending WHERE " + PendingKeys.KEY + " AND last_number <= ?",
+            consumer.id(),
+            consumer.source().partitionOf(key),
+            key,
+            handled.sequenceNumber());
       }
     }
     Jdbc.update(
@@ -97,5 +113,22 @@ final class ConsumerErasure {
     return Tables.existsInTransaction(transaction, table.table())
         ? Jdbc.update(transaction, sql, key)
         : 0;
+  }
+
+  /** Returns whether the handled event is the last one that is pending for a consumer. */
+  private static boolean endsWith(
+      Connection connection, RegisteredConsumer consumer, String id, Handled handled)
+      throws SQLException {
+    String key = consumer.source().keyOf(id);
+    String sql = "SELECT max(last_number) FROM actormesh_pending WHERE " + PendingKeys.KEY;
+    return consumer.name().equals(handled.consumer())
+        && Jdbc.query(
+                connection,
+                sql,
+                row -> row.getLong(1),
+                consumer.id(),
+                consumer.source().partitionOf(key),
+                key)
+            .contains(handled.sequenceNumber());
   }
 }

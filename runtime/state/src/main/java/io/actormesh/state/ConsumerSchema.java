@@ -53,6 +53,12 @@ final class ConsumerSchema {
       )\
       """;
 
+  /**
+   * The paused consumers. A database of an earlier release lacks the table until the first pause.
+   */
+  static final String PAUSE =
+      "CREATE TABLE IF NOT EXISTS actormesh_consumer_pause (consumer_id INTEGER PRIMARY KEY)";
+
   /** The events whose deletion waits for a consumer. */
   private static final String DEFERRED_DELETION =
       """
@@ -194,7 +200,8 @@ final class ConsumerSchema {
               AND a.privilege_type IN ('INSERT', 'DELETE')
         LOOP
           EXECUTE 'GRANT SELECT, INSERT, UPDATE, DELETE'
-            || ' ON actormesh_consumer, actormesh_pending, actormesh_deferred_deletion TO ' || writer;
+            || ' ON actormesh_consumer, actormesh_pending, actormesh_deferred_deletion,'
+            || ' actormesh_consumer_pause TO ' || writer;
           EXECUTE 'GRANT EXECUTE ON FUNCTION actormesh_partition, actormesh_is_consumed TO ' || writer;
         END LOOP;
       END $$\
@@ -211,6 +218,7 @@ final class ConsumerSchema {
           "CREATE INDEX IF NOT EXISTS actormesh_pending_failed"
               + " ON actormesh_pending (consumer_id, entity_key) WHERE failed_number > 0",
           DEFERRED_DELETION,
+          PAUSE,
           PARTITION_FUNCTION,
           inCurrentSchema(CAPTURE_FUNCTION),
           inCurrentSchema(IS_CONSUMED_FUNCTION),
@@ -225,6 +233,7 @@ final class ConsumerSchema {
           "CREATE INDEX IF NOT EXISTS actormesh_pending_failed"
               + " ON actormesh_pending (consumer_id, failed_number)",
           DEFERRED_DELETION,
+          PAUSE,
           "CREATE TRIGGER IF NOT EXISTS actormesh_capture AFTER INSERT ON {event_journal}\n"
               + "  FOR EACH ROW CALL 'io.actormesh.state.H2JournalTrigger'",
           "CREATE TRIGGER IF NOT EXISTS actormesh_retain AFTER DELETE ON {event_journal}\n"

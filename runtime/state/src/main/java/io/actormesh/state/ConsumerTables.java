@@ -28,12 +28,11 @@ final class ConsumerTables {
         AND upper(trigger_name) IN ('ACTORMESH_CAPTURE', 'ACTORMESH_RETAIN')\
       """;
 
-  private static final String POSTGRESQL_REGISTRY =
-      "SELECT 1 WHERE to_regclass('actormesh_consumer') IS NOT NULL";
+  private static final String POSTGRESQL_TABLE = "SELECT 1 WHERE to_regclass(?) IS NOT NULL";
 
-  private static final String H2_REGISTRY =
+  private static final String H2_TABLE =
       "SELECT 1 FROM information_schema.tables"
-          + " WHERE table_schema = current_schema AND upper(table_name) = 'ACTORMESH_CONSUMER'";
+          + " WHERE table_schema = current_schema AND upper(table_name) = upper(?)";
 
   /** The lock that serializes creation in H2, whose DDL statements are not transactional. */
   private static final Object H2_LOCK = new Object();
@@ -52,9 +51,39 @@ final class ConsumerTables {
 
   /** Returns whether the registry exists, without causing an error in the database's log. */
   boolean exist(Connection connection) throws SQLException {
+    return exists(connection, "actormesh_consumer");
+  }
+
+  boolean hasPauseTable(Connection connection) throws SQLException {
+    return exists(connection, "actormesh_consumer_pause");
+  }
+
+  /** Adds the table of paused consumers to a database that an earlier release has created. */
+  void ensurePauseTable(Connection connection) throws SQLException {
+    if (hasPauseTable(connection)) {
+      return;
+    }
+    String problem =
+        "Pausing a consumer requires the table actormesh_consumer_pause. As the owner of the"
+            + " journal table, run "
+            + script();
+    if (!settings.createsTables()) {
+      throw new IllegalArgumentException(problem);
+    }
+    try {
+      Jdbc.execute(connection, Schema.withGrants(ConsumerSchema.PAUSE + ";\n", database, journal));
+    } catch (SQLException e) {
+      if (SqlErrors.isPermanent(e)) {
+        throw new IllegalArgumentException(problem, e);
+      }
+      throw e;
+    }
+  }
+
+  private boolean exists(Connection connection, String table) throws SQLException {
     return database == Database.POSTGRESQL
-        ? Jdbc.exists(connection, POSTGRESQL_REGISTRY)
-        : database == Database.H2 && Jdbc.exists(connection, H2_REGISTRY);
+        ? Jdbc.exists(connection, POSTGRESQL_TABLE, table)
+        : database == Database.H2 && Jdbc.exists(connection, H2_TABLE, table);
   }
 
   /**

@@ -48,6 +48,7 @@ final class DatabaseBreaker {
   private static boolean isValueFailure(Throwable failure) {
     return failure instanceof NotSerializableException
         || failure instanceof IllegalArgumentException
+        || SqlErrors.isLockTimeout(failure)
         || SqlErrors.rejectsRow(failure);
   }
 }

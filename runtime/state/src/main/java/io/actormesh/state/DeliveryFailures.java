@@ -5,6 +5,7 @@ import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,5 +74,23 @@ final class DeliveryFailures {
 
   static int retryAll(Connection connection, int consumerId) throws SQLException {
     return Jdbc.update(connection, RETRY_ALL, consumerId);
+  }
+
+  static boolean reevaluate(Connection connection, int consumerId, String key) throws SQLException {
+    String sql =
+        "UPDATE actormesh_pending SET next_attempt = ? WHERE " + FAILED + " AND entity_key = ?";
+    return Jdbc.update(connection, sql, DeliveryFailure.REEVALUATE.toEpochMilli(), consumerId, key)
+        > 0;
+  }
+
+  /** Implements {@link ConsumerStore#hasProgressingEvents}. The first failures may be transient. */
+  static boolean hasProgressingEvents(Connection connection, int consumerId, Instant before)
+      throws SQLException {
+    String sql =
+        "SELECT 1 FROM actormesh_pending WHERE consumer_id = ? AND since <= ? AND entity_key NOT IN"
+            + " (SELECT entity_key FROM actormesh_pending WHERE "
+            + FAILED
+            + " AND attempts > 3) LIMIT 1";
+    return Jdbc.exists(connection, sql, consumerId, before.toEpochMilli(), consumerId);
   }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +39,11 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
     return new CheckedDurableStore(
         (DurableStateUpdateStore<Object>) jdbc.scaladslDurableStateStore(),
         new DatabaseBreaker(system.scheduler()),
+        new UnresolvedStates(
+            new PooledStatements(jdbc.db()),
+            new SqlTemplate(
+                system.settings().config().getConfig("jdbc-durable-state-store.tables"),
+                List.of("durable_state"))),
         this::findReadFailure,
         system.dispatcher());
   }

@@ -66,15 +66,30 @@ final class IdempotencySql {
   static final ExtraRow.Statement WRITE =
       new ExtraRow.Statement(
           POSTGRESQL_INSERT
-              + " DO UPDATE SET status = excluded.status, owner = CASE WHEN t.owner ="
+              + " DO UPDATE SET status = excluded.status, reply = excluded.reply,"
+              + " owner = CASE WHEN t.owner ="
               + " excluded.owner THEN t.owner END",
           H2_MERGE
-              + " WHEN MATCHED THEN UPDATE SET status = e.status, owner = CASE WHEN t.owner ="
+              + " WHEN MATCHED THEN UPDATE SET status = e.status, reply = e.reply,"
+              + " owner = CASE WHEN t.owner ="
               + " e.owner THEN t.owner END");
 
-  static final String ERASE = "DELETE FROM " + TABLE + " WHERE persistence_id = ?";
-  static final String DELETE_IF_EXPIRED =
-      "DELETE FROM " + TABLE + BY_ID + " AND expires <= CURRENT_TIMESTAMP";
+  /**
+   * The statement that erases all keys except those of deliveries, whose redelivery would otherwise
+   * write the erased data again. They have a long fingerprint, or none and a long retention.
+   */
+  static final String ERASE =
+      "DELETE FROM "
+          + TABLE
+          + " WHERE persistence_id = ? AND (octet_length(fingerprint) IN (16, 32)"
+          + " OR octet_length(fingerprint) = 0 AND expires < CURRENT_TIMESTAMP + INTERVAL '2' HOUR)";
+
+  static final String ERASE_REPLIES = "UPDATE " + TABLE + " SET reply = ? WHERE persistence_id = ?";
+
+  static final String RELEASE_POSSIBLY_APPLIED =
+      "DELETE FROM " + TABLE + " WHERE persistence_id = ? AND status = 0 AND format = " + FORMAT;
+
+  static final String DELETE = "DELETE FROM " + TABLE + BY_ID + " AND owner = ?";
 
   private static final String SELECT =
       "SELECT persistence_id, key_hash, format, owner, fingerprint, status, reply, expires <="

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import org.apache.pekko.util.ByteString;
 
 /** Reads and writes batches of idempotency keys. All methods block. */
@@ -50,15 +50,20 @@ final class IdempotencyTable {
         retention.toMillis());
   }
 
-  List<Optional<Found>> find(Connection connection, List<KeyId> ids) throws SQLException {
+  List<List<Found>> find(Connection connection, List<List<KeyId>> groups) throws SQLException {
     List<List<Object>> rows =
-        ids.stream().map(id -> List.<Object>of(id.persistenceId(), id.digest().toArray())).toList();
+        groups.stream()
+            .flatMap(List::stream)
+            .map(id -> List.<Object>of(id.persistenceId(), id.digest().toArray()))
+            .toList();
     Map<KeyId, Found> found = new HashMap<>();
     for (Object[] parameters : parameters(connection, rows)) {
       Jdbc.query(connection, find, IdempotencyTable::read, parameters)
           .forEach(each -> found.put(each.entry().id(), each));
     }
-    return ids.stream().map(id -> Optional.ofNullable(found.get(id))).toList();
+    return groups.stream()
+        .map(ids -> ids.stream().map(found::get).filter(Objects::nonNull).toList())
+        .toList();
   }
 
   private static Found read(ResultSet row) throws SQLException {

@@ -5,6 +5,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -17,7 +19,7 @@ import org.apache.pekko.actor.Extension;
  * Adds the idempotency keys of an entity's calls to its writes. The journal and the store share the
  * instance of their actor system. This class is thread-safe.
  */
-final class IdempotencyWrites implements WriteExtension, Extension {
+final class IdempotencyWrites implements Extension {
 
   private static final AbstractExtensionId<IdempotencyWrites> ID =
       new AbstractExtensionId<>() {
@@ -28,7 +30,8 @@ final class IdempotencyWrites implements WriteExtension, Extension {
       };
 
   /** The actors that have unanswered deduplicated calls. */
-  private final Map<ActorRef, Supplier<List<Write>>> sources = new ConcurrentHashMap<>();
+  private final Map<ActorRef, Supplier<CompletionStage<List<Write>>>> sources =
+      new ConcurrentHashMap<>();
 
   private IdempotencyWrites() {}
 
@@ -36,7 +39,7 @@ final class IdempotencyWrites implements WriteExtension, Extension {
     return ID.get(system);
   }
 
-  void attach(ActorRef actor, Supplier<List<Write>> source) {
+  void attach(ActorRef actor, Supplier<CompletionStage<List<Write>>> source) {
     sources.put(actor, source);
   }
 
@@ -44,12 +47,12 @@ final class IdempotencyWrites implements WriteExtension, Extension {
     sources.remove(actor);
   }
 
-  @Override
-  public List<ExtraRow> extraRows(ActorRef actor) {
-    Supplier<List<Write>> source = sources.isEmpty() ? null : sources.get(actor);
+  /** Returns the rows to commit with a write. Runs in the journal's actor, and must not block. */
+  CompletionStage<List<ExtraRow>> extraRows(ActorRef actor) {
+    Supplier<CompletionStage<List<Write>>> source = sources.isEmpty() ? null : sources.get(actor);
     return source == null
-        ? List.of()
-        : source.get().stream().map(IdempotencyWrites::toRow).toList();
+        ? CompletableFuture.completedFuture(List.of())
+        : source.get().thenApply(writes -> writes.stream().map(IdempotencyWrites::toRow).toList());
   }
 
   private static ExtraRow toRow(Write write) {
@@ -59,10 +62,13 @@ final class IdempotencyWrites implements WriteExtension, Extension {
         write.onOutcome());
   }
 
-  @Override
-  public int erase(Connection transaction, String persistenceId) throws SQLException {
-    return Tables.existsInTransaction(transaction, IdempotencySql.TABLE)
-        ? Jdbc.update(transaction, IdempotencySql.ERASE, persistenceId)
-        : 0;
+  /** Erases the keys of an entity, and returns the number of deleted rows. */
+  static int erase(Connection transaction, String persistenceId) throws SQLException {
+    if (!Tables.existsInTransaction(transaction, IdempotencySql.TABLE)) {
+      return 0;
+    }
+    int deleted = Jdbc.update(transaction, IdempotencySql.ERASE, persistenceId);
+    Jdbc.update(transaction, IdempotencySql.ERASE_REPLIES, new byte[0], persistenceId);
+    return deleted;
   }
 }

@@ -16,11 +16,13 @@ import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.PooledStatements.Work;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -32,6 +34,8 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final StateSettings settings;
   private final ConsumerTables tables;
   private final Registrar registrar;
+  private final Redeliveries redeliveries;
+  private final PostgresWarnings warnings;
   private final PendingKeys keys;
   private final PendingEvents events;
   private final Acknowledgements acknowledgements;
@@ -51,6 +55,8 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.registrar = new Registrar(writers, new Backfill(journal, keys), clock);
     this.events = new PendingEvents(journal, SerializationExtension.get(system));
     this.acknowledgements = new Acknowledgements(database, journal);
+    this.redeliveries = new Redeliveries(journal);
+    this.warnings = PostgresWarnings.of(system);
     this.backlogs = new Backlogs(clock);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
@@ -58,6 +64,11 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public RegisteredConsumer register(ConsumerRegistration registration) {
+    warnings.require(
+        PostgresWarnings.WRITE,
+        "actormesh_consumer",
+        "actormesh_pending",
+        "actormesh_consumer_pause");
     return run(
         connection -> {
           tables.ensure(connection);
@@ -158,6 +169,49 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public ConsumerBacklog backlog(RegisteredConsumer consumer) {
     return run(connection -> backlogs.get(connection, consumer.id()));
+  }
+
+  @Override
+  public Set<Integer> paused() {
+    String sql = "SELECT consumer_id FROM actormesh_consumer_pause WHERE consumer_id > 0";
+    return run(
+        connection ->
+            tables.hasPauseTable(connection)
+                ? Set.copyOf(Jdbc.query(connection, sql, row -> row.getInt(1)))
+                : Set.of());
+  }
+
+  @Override
+  public void setPaused(RegisteredConsumer consumer, boolean paused) {
+    String sql =
+        paused
+            ? "INSERT INTO actormesh_consumer_pause VALUES (?)"
+            : "DELETE FROM actormesh_consumer_pause WHERE consumer_id = ?";
+    if (paused().contains(consumer.id()) != paused) {
+      run(
+          connection -> {
+            tables.ensurePauseTable(connection);
+            return Jdbc.update(connection, sql, consumer.id());
+          });
+    }
+  }
+
+  @Override
+  public long redeliver(RegisteredConsumer consumer, String key, long from) {
+    long added = inTransaction(transaction -> redeliveries.add(transaction, consumer, key, from));
+    backlogs.invalidate(consumer.id());
+    return added;
+  }
+
+  @Override
+  public boolean reevaluate(RegisteredConsumer consumer, String key) {
+    return run(connection -> DeliveryFailures.reevaluate(connection, consumer.id(), key));
+  }
+
+  @Override
+  public boolean hasProgressingEvents(RegisteredConsumer consumer, Instant before) {
+    return run(
+        connection -> DeliveryFailures.hasProgressingEvents(connection, consumer.id(), before));
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   private final IdempotencySql sql;
   private final IdempotencyWrites writes;
   private final PooledStatements statements;
-  private final BatchedLookup<KeyId, Optional<Found>> lookups;
+  private final BatchedLookup<List<KeyId>, List<Found>> lookups;
   private final BatchedLookup<NewEntry, Boolean> inserts;
   private final BatchedLookup<KeyEntry, KeyEntry> updates;
   private volatile boolean ready;
@@ -59,6 +58,8 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
     }
     JdbcIdempotencyStore store =
         new JdbcIdempotencyStore(system, database, new Tables(url, settings));
+    PostgresWarnings.of(system.classicSystem())
+        .require(PostgresWarnings.WRITE, IdempotencySql.TABLE);
     try (Connection connection = Connections.open(url, settings)) {
       store.ensureTable(connection);
     } catch (SQLException unreachable) {
@@ -105,7 +106,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public void attach(ActorRef actor, Supplier<List<Write>> source) {
+  public void attach(ActorRef actor, Supplier<CompletionStage<List<Write>>> source) {
     writes.attach(actor, source);
   }
 
@@ -115,8 +116,8 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public CompletionStage<Optional<Found>> find(KeyId id) {
-    return lookups.get(id.persistenceId(), id);
+  public CompletionStage<List<Found>> find(List<KeyId> ids) {
+    return lookups.get(ids.get(0).persistenceId(), ids);
   }
 
   @Override
@@ -142,8 +143,9 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public CompletionStage<?> deleteIfExpired(KeyId id) {
-    return run(IdempotencySql.DELETE_IF_EXPIRED, id.persistenceId(), id.digest().toArray());
+  public CompletionStage<?> delete(KeyEntry entry) {
+    KeyId id = entry.id();
+    return run(IdempotencySql.DELETE, id.persistenceId(), id.digest().toArray(), entry.owner());
   }
 
   @Override

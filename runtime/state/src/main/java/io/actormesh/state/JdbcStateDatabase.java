@@ -37,7 +37,6 @@ final class JdbcStateDatabase implements StateDatabase {
   private final Tables tables;
   private final EntityTables entities;
   private final SqlTemplate journal;
-  private final List<WriteExtension> extensions;
   private final ConsumerErasure consumerErasure;
   private final CommitListeners listeners;
   private final ConsumerStore consumers;
@@ -58,14 +57,14 @@ final class JdbcStateDatabase implements StateDatabase {
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
     this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
-    this.extensions = WriteExtension.all(system.classicSystem());
     this.pool = ((HikariCPJdbcDataSource) slick.database().source()).ds();
     this.journal = ConsumerSchema.journal(config);
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
     this.listeners = CommitListeners.of(system.classicSystem());
     this.consumers = new JdbcConsumerStore(system.classicSystem(), database, pool, settings);
-    this.views = new JdbcViewStore(pool, database, settings, tables, journal);
+    this.views =
+        new JdbcViewStore(system.classicSystem(), pool, database, settings, tables, journal);
     this.meshJournal = usesMeshJournal(config);
   }
 
@@ -134,25 +133,39 @@ final class JdbcStateDatabase implements StateDatabase {
   }
 
   @Override
-  public int erase(String persistenceId) {
+  public int erase(String persistenceId, Handled handled) {
     Work<Integer> entity = transaction -> erase(transaction, persistenceId);
-    Work<Integer> all = transaction -> consumerErasure.erase(transaction, persistenceId, entity);
+    Work<Integer> all =
+        transaction -> consumerErasure.erase(transaction, persistenceId, handled, entity);
     int deleted = run(connection -> Connections.inTransaction(connection, all));
     listeners.onErased(persistenceId);
     return deleted;
   }
 
   private int erase(Connection transaction, String persistenceId) throws SQLException {
-    int deleted = entities.erase(transaction, persistenceId);
-    for (WriteExtension extension : extensions) {
-      deleted += extension.erase(transaction, persistenceId);
-    }
-    return deleted;
+    return entities.erase(transaction, persistenceId)
+        + IdempotencyWrites.erase(transaction, persistenceId);
   }
 
   @Override
-  public Optional<String> erasureObstacle(String persistenceId) {
-    return run(connection -> consumerErasure.obstacle(connection, persistenceId));
+  public Optional<String> erasureObstacle(String persistenceId, Handled handled) {
+    return run(connection -> consumerErasure.obstacle(connection, persistenceId, handled));
+  }
+
+  @Override
+  public int releaseKeys(String persistenceId) {
+    return run(
+        connection ->
+            Tables.exists(connection, IdempotencySql.TABLE)
+                ? Jdbc.update(connection, IdempotencySql.RELEASE_POSSIBLY_APPLIED, persistenceId)
+                : 0);
+  }
+
+  @Override
+  public List<String> warnings() {
+    return database == Database.POSTGRESQL
+        ? run(PostgresWarnings.of(system.classicSystem())::find)
+        : List.of();
   }
 
   @Override

@@ -17,6 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.util.ByteString;
 
 /** The {@link ViewStore} for PostgreSQL and H2. This class is thread-safe. */
@@ -24,6 +27,14 @@ final class JdbcViewStore implements ViewStore {
 
   private static final String LAST_SEQUENCE_NUMBER =
       "SELECT MAX({sequenceNumber}) FROM {event_journal} WHERE {persistenceId} = ?";
+
+  private static final String SNAPSHOT =
+      "SELECT {sequenceNumber}, {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload} FROM"
+          + " {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} >= ? ORDER BY 1 DESC LIMIT 1";
+
+  private static final String FIRST_EVENT =
+      "SELECT 1 FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} = 1"
+          + " AND NOT {deleted}";
 
   /** The SQLSTATE of a serialization failure. */
   private static final String CONFLICT = "40001";
@@ -33,8 +44,13 @@ final class JdbcViewStore implements ViewStore {
   private final ViewSchema schema;
   private final ViewRegistry registry;
   private final String lastSequenceNumber;
+  private final String snapshotSql;
+  private final String firstEventSql;
+  private final Serialization serialization;
+  private final PostgresWarnings warnings;
 
   JdbcViewStore(
+      ActorSystem system,
       DataSource pool,
       Database database,
       StateSettings settings,
@@ -45,10 +61,19 @@ final class JdbcViewStore implements ViewStore {
     this.schema = new ViewSchema(database);
     this.registry = new ViewRegistry(settings, tables, schema);
     this.lastSequenceNumber = journal.expand(LAST_SEQUENCE_NUMBER);
+    this.snapshotSql =
+        new SqlTemplate(
+                system.settings().config().getConfig("jdbc-snapshot-store.tables"),
+                List.of("snapshot"))
+            .expand(SNAPSHOT);
+    this.firstEventSql = journal.expand(FIRST_EVENT);
+    this.serialization = SerializationExtension.get(system);
+    this.warnings = PostgresWarnings.of(system);
   }
 
   @Override
   public void create(ViewTable table) {
+    warnings.require(PostgresWarnings.WRITE, ViewSchema.REGISTRY, table.name());
     var unused =
         run(
             connection -> {
@@ -59,6 +84,7 @@ final class JdbcViewStore implements ViewStore {
 
   @Override
   public Optional<Entry> find(ViewTable table) {
+    warnings.require(PostgresWarnings.READ, ViewSchema.REGISTRY, table.name());
     return run(connection -> registry.find(connection, table));
   }
 
@@ -142,6 +168,31 @@ final class JdbcViewStore implements ViewStore {
     return run(connection ->
             Jdbc.query(connection, lastSequenceNumber, row -> row.getLong(1), persistenceId))
         .get(0);
+  }
+
+  @Override
+  public Optional<Snapshot> snapshotFor(String persistenceId, long upTo) {
+    Optional<Snapshot> latest =
+        run(
+            connection ->
+                Jdbc.first(
+                    connection,
+                    snapshotSql,
+                    row ->
+                        new Snapshot(
+                            row.getLong(1), JournalRow.Value.from(row, 2).read(serialization)),
+                    persistenceId,
+                    upTo));
+    if (latest.isEmpty()
+        && !run(connection -> Jdbc.exists(connection, firstEventSql, persistenceId))) {
+      throw new IllegalStateException(
+          "The events of "
+              + persistenceId
+              + " up to "
+              + upTo
+              + " were deleted, and no snapshot replaces them. Make the entity save a snapshot");
+    }
+    return latest;
   }
 
   private <T> T run(PooledStatements.Work<T> work) {

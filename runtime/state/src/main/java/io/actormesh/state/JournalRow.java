@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.StoredEvent;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +36,9 @@ record JournalRow(
     @Nullable Value metadata,
     List<String> tags) {
 
+  /** The ID of Pekko's serializer for byte arrays, which every reader of the journal has. */
+  private static final int BYTE_ARRAY_SERIALIZER = 4;
+
   /** A serialized object. */
   // The array is only passed between the serializer and the driver, and is never compared.
   @SuppressWarnings("ArrayRecordComponent")
@@ -67,10 +71,22 @@ record JournalRow(
         String writer,
         long timestamp,
         String adapterManifest,
+        @Nullable Value metadata,
         Serialization serialization) {
       Instant time = Instant.ofEpochMilli(timestamp);
       return new StoredEvent(
-          key, number, writer, time, adapterManifest, bytes.length, () -> read(serialization));
+          key,
+          number,
+          writer,
+          time,
+          adapterManifest,
+          bytes.length,
+          () -> read(serialization),
+          metadata == null ? null : metadata.origin());
+    }
+
+    @Nullable EventOrigin origin() {
+      return serializer == BYTE_ARRAY_SERIALIZER ? EventOrigin.read(bytes) : null;
     }
   }
 
@@ -94,8 +110,24 @@ record JournalRow(
         tags);
   }
 
+  /** Returns a copy with the origin as its metadata, unless the event has metadata of its own. */
+  JournalRow with(@Nullable EventOrigin origin) {
+    return origin == null || metadata != null
+        ? this
+        : new JournalRow(
+            persistenceId,
+            sequenceNumber,
+            writer,
+            timestamp,
+            adapterManifest,
+            event,
+            new Value(BYTE_ARRAY_SERIALIZER, "", origin.toBytes()),
+            tags);
+  }
+
   StoredEvent toEvent(String key, Serialization serialization) {
-    return event.toEvent(key, sequenceNumber, writer, timestamp, adapterManifest, serialization);
+    return event.toEvent(
+        key, sequenceNumber, writer, timestamp, adapterManifest, metadata, serialization);
   }
 
   /** Deserializes the event in this row. Exceptions from the serializer are propagated. */
@@ -111,6 +143,8 @@ record JournalRow(
                 null,
                 writer)
             .withTimestamp(timestamp);
-    return metadata == null ? read : read.withMetadata(metadata.read(serialization));
+    return metadata == null || metadata.serializer() == BYTE_ARRAY_SERIALIZER
+        ? read
+        : read.withMetadata(metadata.read(serialization));
   }
 }

@@ -25,6 +25,9 @@ record JournalSql(String insert, String insertTagged, String select, String sele
    *
    * <p>Only an actor's first event has an expected number. A lookup for a later event would have to
    * skip all rows that the statement has already inserted, which takes quadratic time.
+   *
+   * <p>The advisory lock marks the write as open until its outcome is visible. Its branch is never
+   * selected.
    */
   private static final String INSERT =
       """
@@ -33,6 +36,7 @@ record JournalSql(String insert, String insertTagged, String select, String sele
           {metaSerId}, {metaSerManifest}, {metaPayload}, {deleted})
         SELECT e.id,
           CASE WHEN e.expected IS NULL THEN e.number
+          WHEN pg_try_advisory_xact_lock(hashtextextended(e.id, 7355026)) IS NULL THEN NULL
             WHEN e.expected = coalesce((SELECT max(j.{sequenceNumber}) FROM {event_journal} j
               WHERE j.{persistenceId} = e.id), 0) THEN e.number END,
           e.writer, e.at, e.adapter, e.serializer, e.manifest, e.bytes,
@@ -67,9 +71,14 @@ record JournalSql(String insert, String insertTagged, String select, String sele
   /**
    * The query for the first page of events of several actors. For an actor without events in the
    * range, it returns one row whose event columns are null.
+   *
+   * <p>The first statement lists the actors with an open write. It is separate, so that the second
+   * one takes its snapshot afterward. The driver sends both in one round trip.
    */
   private static final String SELECT_FIRST_PAGES =
       """
+      SELECT k.place FROM unnest([varchar]) WITH ORDINALITY AS k(id, place)
+      WHERE NOT pg_try_advisory_xact_lock_shared(hashtextextended(k.id, 7355026));
       SELECT e.*, k.place, h.highest
         FROM unnest([varchar], [bigint]) WITH ORDINALITY AS k(id, start, place)
           CROSS JOIN LATERAL (SELECT max({sequenceNumber}) AS highest FROM {event_journal}

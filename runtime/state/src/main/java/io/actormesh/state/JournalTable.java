@@ -30,6 +30,9 @@ final class JournalTable {
 
   private record Tag(JournalRow row, String name) {}
 
+  /** The highest sequence number of an actor whose last write has not ended in the database. */
+  static final long WRITE_OPEN = -1;
+
   private final JournalSql sql;
 
   JournalTable(JournalSql sql) {
@@ -126,15 +129,19 @@ final class JournalTable {
   List<Page<JournalRow>> firstPages(Connection connection, List<Recovery> recoveries, long maxRows)
       throws SQLException {
     int count = recoveries.size();
+    Set<Integer> open;
     long[] highest = new long[count];
     List<List<JournalRow>> rows = new ArrayList<>();
     recoveries.forEach(recovery -> rows.add(new ArrayList<>()));
     try (PreparedStatement select = connection.prepareStatement(sql.selectFirstPages())) {
       Columns columns = new Columns(select);
       columns.add("varchar", recoveries, Recovery::persistenceId, new String[count]);
+      columns.add("varchar", recoveries, Recovery::persistenceId, new String[count]);
+
       columns.add("int8", recoveries, Recovery::from, new Long[count]);
-      select.setLong(3, maxRows);
-      try (ResultSet resultSet = select.executeQuery()) {
+      select.setLong(4, maxRows);
+      open = openWrites(select);
+      try (ResultSet resultSet = select.getResultSet()) {
         while (resultSet.next()) {
           int index = resultSet.getInt(11) - 1;
           highest[index] = resultSet.getLong(12);
@@ -149,9 +156,24 @@ final class JournalTable {
       // The rows are sorted here because the join returns them in no particular order, and sorting
       // in the database would copy all payloads.
       rows.get(i).sort(Comparator.comparingLong(JournalRow::sequenceNumber));
-      pages.add(new Page<>(recoveries.get(i).from(), highest[i], rows.get(i)));
+      pages.add(
+          new Page<>(
+              recoveries.get(i).from(), open.contains(i) ? WRITE_OPEN : highest[i], rows.get(i)));
     }
     return pages;
+  }
+
+  /** Runs the query for first pages, reads its first result, and advances to the second. */
+  private static Set<Integer> openWrites(PreparedStatement select) throws SQLException {
+    Set<Integer> indexes = new HashSet<>();
+    select.execute();
+    try (ResultSet places = select.getResultSet()) {
+      while (places.next()) {
+        indexes.add(places.getInt(1) - 1);
+      }
+    }
+    select.getMoreResults();
+    return indexes;
   }
 
   /**

@@ -34,7 +34,8 @@ final class PendingEvents {
   private static final String SELECT =
       "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
           + (" {eventPayload}, (SELECT last_number" + FIRST_ROW)
-          + ", {adapterManifest} FROM {event_journal} WHERE {persistenceId} = ?4 AND"
+          + ", {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}"
+          + " FROM {event_journal} WHERE {persistenceId} = ?4 AND"
           + " {sequenceNumber} >="
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
@@ -95,6 +96,7 @@ final class PendingEvents {
                         row.getString(2),
                         row.getLong(3),
                         row.getString(8),
+                        row.getObject(9) == null ? null : Value.from(row, 9),
                         serialization),
                 row.getLong(7)),
         select.arguments(

@@ -40,6 +40,13 @@ public final class PortableJournal extends BatchingJournal {
         VALUES ((SELECT {ordering} FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} = ?), ?)
       """;
 
+  /** In MariaDB and MySQL, a locking read waits until an open write of the actor has ended. */
+  private static final String AWAIT_WRITE =
+      "SELECT 1 FROM {event_journal} WHERE {persistenceId} = ? ORDER BY {sequenceNumber} DESC"
+          + " LIMIT 1 LOCK IN SHARE MODE";
+
+  private final boolean lockingReads;
+  private final String awaitWriteSql;
   private final String highestSql;
   private final String insertSql;
   private final String insertTagSql;
@@ -58,6 +65,8 @@ public final class PortableJournal extends BatchingJournal {
             section.getConfig("tables"),
             List.of("event_journal", "event_tag"),
             slickDb().profile()::quoteIdentifier);
+    lockingReads = slickDb().profile().getClass().getName().equals(Database.MYSQL.profile());
+    awaitWriteSql = template.expand(AWAIT_WRITE);
     highestSql = template.expand(HIGHEST);
     insertSql = template.expand(INSERT);
     insertTagSql = template.expand(INSERT_TAG);
@@ -145,7 +154,12 @@ public final class PortableJournal extends BatchingJournal {
 
   @Override
   Future<Object> readHighestSequenceNr(String id, long from) {
-    return pluginReadHighestSequenceNr(id, from);
+    if (!lockingReads) {
+      return pluginReadHighestSequenceNr(id, from);
+    }
+    return PooledStatements.asScala(
+            statements.run(connection -> Jdbc.exists(connection, awaitWriteSql, id)))
+        .flatMap(ended -> pluginReadHighestSequenceNr(id, from), ec());
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
 import scala.Function1;
@@ -20,6 +21,10 @@ import scala.runtime.BoxedUnit;
  * recovery, which is too slow when a partition moves and all of its actors recover concurrently.
  */
 public final class PostgresJournal extends BatchingJournal {
+
+  // A recovery waits for an open write for 2 seconds, and then fails until its next attempt.
+  private static final int MAX_CHECKS = 20;
+  private static final long CHECK_MILLIS = 100;
 
   private final JournalTable table;
   private final BatchedLookup<Recovery, Page<JournalRow>> firstPages;
@@ -53,8 +58,7 @@ public final class PostgresJournal extends BatchingJournal {
     // The entities of topics replay nothing, so their first page is left empty.
     long start = id.startsWith(TopicProtocol.ID_PREFIX) ? Long.MAX_VALUE : from + 1;
     return PooledStatements.asScala(
-        firstPages
-            .get(id, new Recovery(id, start))
+        afterOpenWrite(new Recovery(id, start), MAX_CHECKS)
             .thenApply(
                 firstPage -> {
                   // Cache the first page of events, because Pekko's next request will be to replay
@@ -85,6 +89,28 @@ public final class PostgresJournal extends BatchingJournal {
               return last == to
                   ? CompletableFuture.completedFuture(BoxedUnit.UNIT)
                   : replayPages(id, last + 1, to, max - pageSize, receiver);
+            });
+  }
+
+  /**
+   * Reads the first page once no write of the actor is open. A commit can outlast its connection
+   * and its node, for example while it waits for a synchronous standby.
+   */
+  private CompletableFuture<Page<JournalRow>> afterOpenWrite(Recovery recovery, int checks) {
+    return firstPages
+        .get(recovery.persistenceId(), recovery)
+        .thenCompose(
+            page -> {
+              if (page.highest() != JournalTable.WRITE_OPEN) {
+                return CompletableFuture.completedFuture(page);
+              }
+              return checks == 1
+                  ? CompletableFuture.failedFuture(SqlErrors.openWrite())
+                  : CompletableFuture.completedFuture(recovery)
+                      .thenComposeAsync(
+                          again -> afterOpenWrite(again, checks - 1),
+                          CompletableFuture.delayedExecutor(
+                              CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
             });
   }
 }

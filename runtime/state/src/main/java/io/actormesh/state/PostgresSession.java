@@ -17,8 +17,15 @@ final class PostgresSession {
    */
   private static final String STATEMENT_TIMEOUT = "SET statement_timeout = '8s'";
 
+  /**
+   * The isolation level, which overrides the database's default. A stricter one would fail
+   * unrelated writes, and would hide a commit from the later statements of a transaction.
+   */
+  private static final String READ_COMMITTED =
+      "SET default_transaction_isolation = 'read committed'";
+
   /** The initialization SQL for the connections that actors use to persist and recover. */
-  static final String INIT_SQL = USE_INDEXES + "; " + STATEMENT_TIMEOUT;
+  static final String INIT_SQL = USE_INDEXES + "; " + STATEMENT_TIMEOUT + "; " + READ_COMMITTED;
 
   private PostgresSession() {}
 }

@@ -46,10 +46,10 @@ public final class PrintTables {
     if (ConsumerSchema.supports(database)
         && args[1].equals("idempotency-keys")
         && args.length == 2) {
-      return IdempotencySql.schema(database);
+      return withGrants(IdempotencySql.schema(database), database);
     }
     if (ConsumerSchema.supports(database) && args[1].equals("views") && args.length > 2) {
-      return ViewScripts.of(database, List.of(args).subList(2, args.length));
+      return withGrants(ViewScripts.of(database, List.of(args).subList(2, args.length)), database);
     }
     throw usage();
   }
@@ -61,5 +61,9 @@ public final class PrintTables {
             + "\n   or: PrintTables <postgresql or h2> consumers"
             + "\n   or: PrintTables <postgresql or h2> idempotency-keys"
             + "\n   or: PrintTables <postgresql or h2> views <class>...");
+  }
+
+  private static String withGrants(String script, Database database) {
+    return Schema.withGrants(script, database, ConsumerSchema.journal(ConfigFactory.load()));
   }
 }

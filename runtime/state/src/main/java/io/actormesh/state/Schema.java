@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 
 /** The SQL scripts that create the state tables. */
@@ -89,5 +91,34 @@ final class Schema {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Appends a block that grants the writers of the journal access to the tables of a script. */
+  static String withGrants(String script, Database database, SqlTemplate journal) {
+    if (database != Database.POSTGRESQL) {
+      return script;
+    }
+    String tables =
+        Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?(\\S+)")
+            .matcher(script)
+            .results()
+            .map(match -> match.group(1))
+            .collect(Collectors.joining(", "));
+    return script
+        + """
+        DO $$
+        DECLARE writer text;
+        BEGIN
+          FOR writer IN
+            SELECT DISTINCT CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END
+            FROM pg_class j, aclexplode(coalesce(j.relacl, acldefault('r', j.relowner))) a
+            WHERE j.oid = to_regclass('@journal') AND a.privilege_type = 'INSERT'
+          LOOP
+            EXECUTE 'GRANT SELECT, INSERT, UPDATE, DELETE ON @tables TO ' || writer;
+          END LOOP;
+        END $$;
+        """
+            .replace("@tables", tables)
+            .replace("@journal", journal.expand("{event_journal}").replace("'", "''"));
   }
 }

@@ -76,6 +76,17 @@ final class SqlErrors {
         "23505");
   }
 
+  /**
+   * Returns the exception for a recovery that an earlier write of the same actor could still
+   * change.
+   */
+  static SQLException openWrite() {
+    return new SQLException(
+        "An earlier write of this entity has neither committed nor rolled back. Check the"
+            + " database for a stalled commit, such as one that waits for a synchronous standby",
+        "55P03");
+  }
+
   private static String sqlState(Throwable failure) {
     return failure instanceof SQLException sql && sql.getSQLState() != null
         ? sql.getSQLState()

@@ -10,6 +10,7 @@ import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
+import io.actormesh.runtime.state.StateDatabase;
 import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -49,7 +50,8 @@ abstract class ConsumerRegistrationContract extends ConsumerStoreContract {
       assertThat(store.register(late).phase()).isEqualTo(Phase.AWAITING_WRITERS);
       db.persist(source, "fast", "one");
       assertThat(store.register(late).phase()).isEqualTo(Phase.AWAITING_WRITERS);
-      assertThatThrownBy(() -> db.database.erase(source.persistenceId("unused")))
+      assertThatThrownBy(
+              () -> db.database.erase(source.persistenceId("unused"), StateDatabase.Handled.NONE))
           .hasMessageContaining("still being registered");
       held.commit();
     }

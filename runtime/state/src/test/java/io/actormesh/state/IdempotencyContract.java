@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -96,7 +95,7 @@ abstract class IdempotencyContract {
   }
 
   private ServiceClient<Purse.Command> delivery() {
-    return IdempotencyScope.of("consumer", id, "1").bind(remote());
+    return Purses.inDelivery(remote(), id);
   }
 
   long balance() {

@@ -7,7 +7,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -42,7 +41,7 @@ class IdempotencyFailoverTest {
       String uncommitted = Purses.keyOn(host);
       CompletionStage<Long> lost = add(client, committed, 5, Style.REPLY_LATER);
       CompletionStage<Long> delivery =
-          add(IdempotencyScope.of("event").bind(client), consumed, 5, Style.REPLY_LATER);
+          add(Purses.inDelivery(client, "event"), consumed, 5, Style.REPLY_LATER);
       CompletionStage<Long> rerun = add(client, uncommitted, 5, Style.PERSIST_LATER);
       List<String> ids = List.of(committed, consumed, uncommitted);
       assertThat(ids).map(id -> Purses.balance(caller, id)).containsExactly(5L, 5L, 0L);
@@ -84,7 +83,7 @@ class IdempotencyFailoverTest {
       assertThat(get(add(caller.client(Purse.EARLIER_CONTRACT), onCurrent, 1, Style.PLAIN)))
           .isOne();
       for (var keyed :
-          List.of(client.withIdempotencyKey("k"), IdempotencyScope.of("event").bind(client))) {
+          List.of(client.withIdempotencyKey("k"), Purses.inDelivery(client, "event"))) {
         MeshFailure failure = failure(add(keyed, onEarlier, 1, Style.PLAIN));
         assertThat(failure.code()).isEqualTo(FailureCode.INCOMPATIBLE);
         assertThat(failure.started()).isEqualTo(Started.NO);

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
 import java.time.Duration;
 import java.util.List;
@@ -100,12 +101,13 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     db.persist(source, "a", "one");
     String id = source.persistenceId("a");
 
-    assertThat(db.database.erasureObstacle(id)).isPresent();
-    assertThatThrownBy(() -> db.database.erase(id)).hasMessageContainingAll(name, "pending events");
+    assertThat(db.database.erasureObstacle(id, StateDatabase.Handled.NONE)).isPresent();
+    assertThatThrownBy(() -> db.database.erase(id, StateDatabase.Handled.NONE))
+        .hasMessageContainingAll(name, "pending events");
     assertThat(db.payloads(consumer, "a")).containsExactly("one");
 
     assertThat(store.skip(consumer, "a", Long.MAX_VALUE)).isEqualTo(1);
-    assertThat(db.database.erase(id)).isEqualTo(1);
+    assertThat(db.database.erase(id, StateDatabase.Handled.NONE)).isEqualTo(1);
   }
 
   @Test
@@ -115,7 +117,8 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     deleteUpTo("a", 2);
     Sql.execute(db.url, "insert into " + source.service() + " values ('a'), ('b')");
 
-    assertThat(db.database.erase(source.persistenceId("a"))).isEqualTo(3);
+    assertThat(db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE))
+        .isEqualTo(3);
     assertThat(storedEvents("a")).isZero();
     assertThat(db.keys(view)).isEmpty();
     assertThat(Sql.count(db.url, source.service())).isEqualTo(1);
@@ -126,7 +129,7 @@ abstract class PendingDeletionContract extends ConsumerStoreContract {
     RegisteredConsumer view = view();
     db.persist(source, "a", "old one", "old two");
     List<StoredEvent> old = db.pending(view, "a");
-    var unused = db.database.erase(source.persistenceId("a"));
+    var unused = db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE);
     db.persist(source, "a", "one", "two");
 
     store.acknowledge(view, acknowledgement(old));

@@ -11,6 +11,7 @@ import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
 import java.sql.Connection;
@@ -151,7 +152,7 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     restarted.tell(new Notes.Add(List.of("three"), new CompletableFuture<>()));
     restarted.tell(new Notes.Add(List.of("four"), new CompletableFuture<>()));
     await().atMost(30, SECONDS).until(() -> seen.size() == 3);
-    var unused = db.database.erase(source.persistenceId("a"));
+    var unused = db.database.erase(source.persistenceId("a"), StateDatabase.Handled.NONE);
     subscription.cancel();
     db.persist(source, "b", "unseen");
 

@@ -7,12 +7,17 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.state.Purse.Style;
 import io.actormesh.testkit.MeshCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.FutureTask;
 
 /** Helpers to start and call the {@link Purse} service. */
 final class Purses {
@@ -60,5 +65,20 @@ final class Purses {
 
   static void awaitBalanced(MeshCluster mesh) {
     Partitions.awaitBalanced(mesh, Purse.CONTRACT.name(), mesh.nodes().size());
+  }
+
+  /** Returns a client whose calls belong to a new attempt of a delivery. */
+  @SuppressWarnings("unchecked") // The proxy delegates to a client of this type.
+  static ServiceClient<Purse.Command> inDelivery(ServiceClient<Purse.Command> client, String id) {
+    DeliveryScope scope = DeliveryScope.of(new DeliveryAttempt(1, 0, "", false, false), id);
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          FutureTask<Object> call = new FutureTask<>(() -> method.invoke(client, arguments));
+          DeliveryScope.runCallbacks(scope, call);
+          return call.get();
+        };
+    return (ServiceClient<Purse.Command>)
+        Proxy.newProxyInstance(
+            Purses.class.getClassLoader(), new Class<?>[] {ServiceClient.class}, handler);
   }
 }

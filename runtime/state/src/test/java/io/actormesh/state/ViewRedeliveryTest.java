@@ -12,9 +12,11 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.view.LocalViews;
@@ -144,7 +146,8 @@ class ViewRedeliveryTest {
                 new CallContext("", "", "", Priority.SHEDDABLE, 0, 1, null, null, Baggage.EMPTY),
                 task -> new Thread(task).start(),
                 consumer,
-                ConsumerFixture.acknowledgement(events).get(0)));
+                ConsumerFixture.acknowledgement(events).get(0),
+                DeliveryAttempt.UNKNOWN));
   }
 
   /** Returns the stored row as {@code text@sequenceNumber}. */
@@ -190,7 +193,7 @@ class ViewRedeliveryTest {
   @Test
   void lateDeliveryDoesNotRestoreAnErasedKey() throws Exception {
     List<StoredEvent> old = persist("erased", "a", "b");
-    fixture.database.erase("item|erased");
+    fixture.database.erase("item|erased", StateDatabase.Handled.NONE);
 
     get(deliver(0, old));
     assertThat(row("erased")).isEmpty();

@@ -63,7 +63,7 @@ final class ConsumerTables {
           Long.toString(pending),
           pending == 0 ? "-" : TextFormats.duration(consumer.path("oldestPendingMs").asLong()),
           consumer.path("failingKeys").asText(),
-          nodes(consumer));
+          nodes(consumer) + (consumer.path("paused").asBoolean() ? " (paused)" : ""));
     }
     context.println(table);
   }

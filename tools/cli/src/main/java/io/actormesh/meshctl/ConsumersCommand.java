@@ -140,6 +140,66 @@ final class ConsumersCommand implements Callable<Integer> {
                     + "."));
   }
 
+  @Command(
+      name = "pause",
+      description = {
+        "Stops the delivery on all nodes, also across restarts. New events stay pending.",
+        "Takes 6 seconds. Requires the 'operate' role."
+      })
+  int pause(
+      @Parameters(index = "0", paramLabel = "<consumer>", description = CONSUMER) String consumer) {
+    return execute(
+        action(consumer, "pause"), response -> context.println("Paused " + consumer + "."));
+  }
+
+  @Command(name = "resume", description = "Resumes a paused consumer. Requires the 'operate' role.")
+  int resume(
+      @Parameters(index = "0", paramLabel = "<consumer>", description = CONSUMER) String consumer) {
+    return execute(
+        action(consumer, "resume"), response -> context.println("Resuming " + consumer + "."));
+  }
+
+  @Command(
+      name = "redeliver",
+      description = {
+        "Delivers the events of a key again, or rebuilds its row in a view.",
+        "The consumer must be paused. Requires the 'write' role."
+      })
+  int redeliver(
+      @Parameters(index = "0", paramLabel = "<consumer>", description = CONSUMER) String consumer,
+      @Parameters(index = "1", paramLabel = "<key>", description = "The key.") String key,
+      @Parameters(
+              index = "2",
+              paramLabel = "<event>",
+              description = "The first sequence number, which must be 1 for a view.")
+          long event) {
+    return execute(
+        action(consumer, "redeliver").with("key", key).with("sequenceNumber", Long.toString(event)),
+        response ->
+            context.println(
+                "Added "
+                    + TextFormats.count(response.path("affected").asLong(), "event")
+                    + " to the backlog."));
+  }
+
+  @Command(
+      name = "reevaluate",
+      description = {
+        "Retries a failing key, and runs its last call again if that call was rejected.",
+        "Requires the 'write' role."
+      })
+  int reevaluate(
+      @Parameters(index = "0", paramLabel = "<consumer>", description = CONSUMER) String consumer,
+      @Parameters(index = "1", paramLabel = "<key>", description = "The failing key.") String key) {
+    return execute(
+        action(consumer, "reevaluate").with("key", key),
+        response ->
+            context.println(
+                response.path("affected").asLong() == 0
+                    ? "Key " + printable(key) + " is not failing."
+                    : "Retrying 1 key."));
+  }
+
   private AdminRequest action(String consumer, String action) {
     return AdminRequest.of("POST", "consumers", required("<consumer>", consumer), action);
   }

@@ -119,6 +119,24 @@ final class EntitiesCommand {
         this::printReminders);
   }
 
+  @Command(
+      name = "release-keys",
+      description = {
+        "Deletes an entity's idempotency keys whose outcome is unknown, so their calls run again.",
+        "First verify in its events that none of these calls has taken effect."
+      })
+  int releaseKeys(
+      @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,
+      @Parameters(index = "1", paramLabel = "<key>", description = KEY) String key) {
+    return show(
+        request("POST", service, "release-keys").with("key", key),
+        response ->
+            context.println(
+                "Released "
+                    + TextFormats.count(response.path("deleted").asLong(), "idempotency key")
+                    + "."));
+  }
+
   @Command(name = "cancel-reminder", description = "Deletes a reminder.")
   int cancelReminder(
       @Parameters(index = "0", paramLabel = "<service>", description = SERVICE) String service,

@@ -37,6 +37,7 @@ final class ConsumerJson {
     json.put("failingKeys", status.parkedKeys());
     json.put("runningOn", status.runningOn());
     json.put("missingOn", status.missingOn());
+    json.put("paused", status.paused());
     return json;
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
@@ -8,11 +9,14 @@ import io.actormesh.runtime.failure.FailureCode;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
@@ -29,6 +33,10 @@ final class ConsumerRoutes {
     DETAILS("GET", AdminRole.OPERATE, "after limit"),
     RETRY("POST", AdminRole.OPERATE, "key all"),
     SKIP("POST", AdminRole.WRITE, "key sequenceNumber"),
+    PAUSE("POST", AdminRole.OPERATE, ""),
+    RESUME("POST", AdminRole.OPERATE, ""),
+    REDELIVER("POST", AdminRole.WRITE, "key sequenceNumber"),
+    REEVALUATE("POST", AdminRole.WRITE, "key"),
     RETIRE("POST", AdminRole.WRITE, "");
 
     private final String method;
@@ -47,7 +55,10 @@ final class ConsumerRoutes {
   }
 
   private static final Map<String, Route> ACTIONS =
-      Map.of("retry", Route.RETRY, "skip", Route.SKIP, "retire", Route.RETIRE);
+      Stream.of(Route.values())
+          .filter(route -> route.method.equals("POST"))
+          .collect(
+              Collectors.toMap(route -> route.name().toLowerCase(Locale.ROOT), route -> route));
 
   private final ConsumerAdmin consumers;
   private final InstantSource clock;
@@ -112,6 +123,14 @@ final class ConsumerRoutes {
       case RETRY -> retry(consumer, query);
       case SKIP -> skip(consumer, query, path);
       case RETIRE -> retire(consumer, path);
+      case PAUSE, RESUME, REDELIVER, REEVALUATE ->
+          consumers
+              .change(
+                  consumer,
+                  ConsumerChange.valueOf(route.name()),
+                  query.getOrElse("key", ""),
+                  route == Route.REDELIVER ? QueryParameters.number(query, "sequenceNumber") : 0)
+              .thenApply(count -> ok(Map.of("affected", count)));
       case LIST, DETAILS ->
           consumers
               .parked(consumer, query.getOrElse("after", ""), QueryParameters.limit(query))

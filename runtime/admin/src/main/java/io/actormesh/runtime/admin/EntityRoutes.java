@@ -28,12 +28,20 @@ final class EntityRoutes {
 
   private static final Map<String, Route> ROUTES =
       Map.of(
-          "keys", new Route("GET", List.of("after", "limit")),
-          "events", new Route("GET", List.of("key", "from", "limit")),
-          "reminders", new Route("GET", List.of("key", "limit")),
-          "passivate", new Route("POST", List.of("key")),
-          "erase", new Route("POST", List.of("key")),
-          "cancel-reminder", new Route("POST", List.of("key", "reminder")));
+          "keys",
+          new Route("GET", List.of("after", "limit")),
+          "events",
+          new Route("GET", List.of("key", "from", "limit")),
+          "reminders",
+          new Route("GET", List.of("key", "limit")),
+          "passivate",
+          new Route("POST", List.of("key")),
+          "erase",
+          new Route("POST", List.of("key")),
+          "release-keys",
+          new Route("POST", List.of("key")),
+          "cancel-reminder",
+          new Route("POST", List.of("key", "reminder")));
 
   private final MeshView mesh;
   private final Function<String, Entities> entities;
@@ -93,6 +101,8 @@ final class EntityRoutes {
       case "passivate" ->
           service.passivate(key).thenApply(done -> Map.of("key", key, "deleted", 0));
       case "erase" -> service.erase(key).thenApply(count -> Map.of("key", key, "deleted", count));
+      case "release-keys" ->
+          service.releaseKeys(key).thenApply(count -> Map.of("key", key, "deleted", count));
       default ->
           service
               .cancelReminder(key, query.getOrElse("reminder", ""))

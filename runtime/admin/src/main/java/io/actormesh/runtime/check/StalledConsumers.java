@@ -34,6 +34,17 @@ final class StalledConsumers {
     if (consumer.runningOn().isEmpty()) {
       return Stream.of(notRunning(consumer));
     }
+    if (consumer.paused()) {
+      return Stream.of(
+          new MeshFinding(
+              FindingCode.CONSUMER_STOPPED,
+              Severity.WARNING,
+              about(consumer),
+              "The consumer is paused, with a backlog of "
+                  + count(consumer.pendingEvents(), "event")
+                  + ".",
+              "Run: meshctl consumers resume " + consumer.name()));
+    }
     boolean old = age.compareTo(MAX_AGE) > 0;
     Stream.Builder<MeshFinding> findings = Stream.builder();
     if (consumer.parkedKeys() > 0) {

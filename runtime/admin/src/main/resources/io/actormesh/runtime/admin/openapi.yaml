@@ -293,6 +293,25 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
+  /mesh/v1/entities/{name}/release-keys:
+    post:
+      summary: Delete the idempotency keys of an entity whose outcome is unknown
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The keys were deleted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EntityChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/entities/{name}/erase:
     post:
       summary: Stop the actor of a key and delete its events, snapshots, state and reminders
@@ -411,6 +430,77 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ConsumerSkip'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/pause:
+    post:
+      summary: Pause a consumer on all nodes
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      responses:
+        '200':
+          description: The change was applied.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/resume:
+    post:
+      summary: Resume a paused consumer
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      responses:
+        '200':
+          description: The change was applied.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/redeliver:
+    post:
+      summary: Make the events of a key pending again for a paused consumer
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      - name: sequenceNumber
+        in: query
+        description: The first sequence number, which must be 1 for a view.
+        schema: {type: integer}
+        required: true
+      responses:
+        '200':
+          description: The change was applied.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerChange'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
+  /mesh/v1/consumers/{name}/reevaluate:
+    post:
+      summary: Retry a failing key and run its last rejected call again
+      parameters:
+      - {$ref: '#/components/parameters/Consumer'}
+      - name: key
+        in: query
+        description: The key.
+        schema: {type: string}
+        required: true
+      responses:
+        '200':
+          description: The change was applied.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsumerChange'}
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
@@ -1108,6 +1198,7 @@ components:
           type: array
           items: {type: string}
           description: The nodes that run the consumer.
+        paused: {type: boolean, description: Whether an operator has paused the consumer.}
         missingOn:
           type: array
           items: {type: string}
@@ -1138,6 +1229,11 @@ components:
       properties:
         retriedKeys: {type: integer, description: The number of failing keys that are retried.}
       required: [retriedKeys]
+    ConsumerChange:
+      type: object
+      properties:
+        affected: {type: integer, description: The number of redelivered events or retried keys.}
+      required: [affected]
     ConsumerSkip:
       type: object
       properties:

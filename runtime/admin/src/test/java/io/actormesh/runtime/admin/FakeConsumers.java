@@ -2,6 +2,7 @@ package io.actormesh.runtime.admin;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
@@ -16,7 +17,8 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
 
   @Override
   public CompletionStage<Listing> list() {
-    var status = new ConsumerStatus("stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of());
+    var status =
+        new ConsumerStatus("stock", "cart", 3, Instant.EPOCH, 1, List.of("n1"), List.of(), false);
     return completedStage(new Listing(List.of(new Registered(status, "n1:7355")), missing));
   }
 
@@ -38,5 +40,11 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
   @Override
   public CompletionStage<Done> retire(Registered consumer) {
     return completedStage(Done.getInstance());
+  }
+
+  @Override
+  public CompletionStage<Integer> change(
+      Registered consumer, ConsumerChange change, String key, long sequenceNumber) {
+    return completedStage(1);
   }
 }

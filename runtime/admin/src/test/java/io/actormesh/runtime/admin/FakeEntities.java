@@ -46,4 +46,9 @@ final class FakeEntities implements Entities {
   public CompletionStage<Boolean> cancelReminder(String key, String name) {
     return CompletableFuture.completedStage(true);
   }
+
+  @Override
+  public CompletionStage<Integer> releaseKeys(String key) {
+    return CompletableFuture.completedStage(1);
+  }
 }

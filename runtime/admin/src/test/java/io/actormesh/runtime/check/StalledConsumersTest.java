@@ -63,7 +63,14 @@ class StalledConsumersTest {
       int ageSeconds, int failingKeys, List<String> runningOn, List<String> missingOn) {
     var consumer =
         new ConsumerStatus(
-            "mail", "orders", 40, NOW.minusSeconds(ageSeconds), failingKeys, runningOn, missingOn);
+            "mail",
+            "orders",
+            40,
+            NOW.minusSeconds(ageSeconds),
+            failingKeys,
+            runningOn,
+            missingOn,
+            false);
     return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
   }
 

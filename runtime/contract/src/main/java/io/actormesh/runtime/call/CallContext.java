@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     inherit the identity
  * @param baggage the values propagated with the call, such as request headers that traffic rules
  *     match on. Nested calls inherit the baggage
+ * @param delivery an opaque value from which nested calls derive their idempotency keys, or null
+ *     unless the call handles an event or a topic message
  */
 public record CallContext(
     String service,
@@ -32,7 +34,32 @@ public record CallContext(
     int attempt,
     @Nullable TraceContext trace,
     @Nullable String identity,
-    Baggage baggage) {
+    Baggage baggage,
+    @Nullable DeliveryContext delivery) {
+
+  /** Creates the context of a call that is not part of a delivery. */
+  public CallContext(
+      String service,
+      String operation,
+      String caller,
+      Priority priority,
+      long deadlineNanos,
+      int attempt,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      Baggage baggage) {
+    this(
+        service,
+        operation,
+        caller,
+        priority,
+        deadlineNanos,
+        attempt,
+        trace,
+        identity,
+        baggage,
+        null);
+  }
 
   /**
    * Returns the context of the call whose message the current thread is processing. Use this method

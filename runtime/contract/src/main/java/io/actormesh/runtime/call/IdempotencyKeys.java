@@ -60,6 +60,11 @@ public final class IdempotencyKeys {
     return DELIVERY + deliveryId + ":" + number;
   }
 
+  /** Returns the key of a named step of a delivery, given the hash of its name. */
+  public static String forStep(String deliveryId, String nameHash) {
+    return DELIVERY + deliveryId + ":step:" + nameHash;
+  }
+
   /** Returns whether the mesh supplied the key. */
   public static boolean isSupplied(String key) {
     return key.startsWith(RESERVED);

@@ -12,10 +12,17 @@ final class DeduplicationRules {
 
   static void check(Operation<?> operation, ContractFindings findings) {
     Duration retention = operation.idempotencyKeyRetention().orElse(null);
+    String where = operation.messageType().getSimpleName();
     if (retention == null) {
+      if (operation.requiresIdempotencyKey()) {
+        findings.add(
+            where,
+            "the operation requires an idempotency key, but is not deduplicated",
+            "add deduplicated(retention), or remove requireIdempotencyKey()");
+      }
       return;
     }
-    String where = operation.messageType().getSimpleName();
+
     if (retention.compareTo(MIN_RETENTION) < 0 || retention.compareTo(MAX_RETENTION) > 0) {
       findings.add(
           where,

@@ -154,6 +154,11 @@ public final class Operation<C> {
     return settings.retention() != null;
   }
 
+  /** Returns whether calls without an idempotency key are rejected. */
+  public boolean requiresIdempotencyKey() {
+    return settings.keyRequired();
+  }
+
   /** Returns the retention time of idempotency keys, or empty unless {@link #deduplicated}. */
   public Optional<Duration> idempotencyKeyRetention() {
     return Optional.ofNullable(settings.retention());

@@ -16,6 +16,7 @@ public final class OperationBuilder {
   private boolean idempotent;
   private boolean internal;
   private boolean oneWay;
+  private boolean keyRequired;
   private @Nullable String replyField;
   private @Nullable Duration deadline;
   private @Nullable Priority priority;
@@ -60,6 +61,16 @@ public final class OperationBuilder {
   @CanIgnoreReturnValue
   public OperationBuilder deduplicated(Duration retention) {
     this.retention = requireNonNull(retention, "retention");
+    return this;
+  }
+
+  /**
+   * Rejects calls without an idempotency key with {@code MESH-BAD-REQUEST}. The key that the mesh
+   * derives for the call of a handler is sufficient. The operation must be {@link #deduplicated}.
+   */
+  @CanIgnoreReturnValue
+  public OperationBuilder requireIdempotencyKey() {
+    keyRequired = true;
     return this;
   }
 
@@ -148,6 +159,6 @@ public final class OperationBuilder {
           "use a deadline greater than zero");
     }
     return new OperationSettings(
-        effectiveName, idempotent, internal, deadline, priority, retention);
+        effectiveName, idempotent, internal, deadline, priority, retention, keyRequired);
   }
 }

@@ -14,4 +14,5 @@ record OperationSettings(
     boolean internal,
     @Nullable Duration deadline,
     @Nullable Priority priority,
-    @Nullable Duration retention) {}
+    @Nullable Duration retention,
+    boolean keyRequired) {}

@@ -118,6 +118,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** The idempotency key, or null if the call has none. It is set before the call starts. */
   public @Nullable CallIdempotency idempotency;
 
+  /** The delivery to which the call belongs, or null. It is set before the call starts. */
+  public @Nullable DeliveryCall delivery;
+
   /** The share of {@code throttle.caller-in-flight}, or null until the call is admitted. */
   public @Nullable Share permit;
 
@@ -373,7 +376,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   public boolean mayLeaveCluster() {
     return target.external() == null
         && target.operation().canCrossClusters()
-        && idempotency == null
+        && !target.operation().deduplicated()
         && !MeshCaller.isRemote(caller)
         && !MeshCaller.isMirror(caller);
   }
@@ -457,6 +460,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
         last == null ? null : last.endpoint().label(),
         last == null ? 0 : last.queuedMicros(),
         last == null ? 0 : last.servedMicros());
+    report.replayed = last != null && last.isReplayed();
   }
 
   public FailureDetail detail(

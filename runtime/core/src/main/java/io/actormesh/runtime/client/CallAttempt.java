@@ -30,6 +30,7 @@ import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RemoteFailure;
 import io.actormesh.runtime.link.StreamFailure;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.stream.MeshSources;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamLifecycle;
@@ -235,6 +236,11 @@ public final class CallAttempt<C> extends OutboundCall {
   @Override
   public @Nullable String idempotencyKey() {
     return call.idempotency == null ? null : call.idempotency.key();
+  }
+
+  @Override
+  public @Nullable DeliveryTag delivery() {
+    return call.delivery == null ? null : call.delivery.scoped().tag();
   }
 
   @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     node's name
  * @param entityKey the key of the target entity, or null if the client has none
  * @param idempotencyKey the idempotency key of the calls, or null
- * @param scope the source of the keys for calls without an idempotency key, or null
+ * @param step the identity of the calls within a delivery
  */
 record CallDefaults(
     @Nullable Duration deadline,
@@ -31,10 +31,11 @@ record CallDefaults(
     @Nullable String owner,
     @Nullable String entityKey,
     @Nullable String idempotencyKey,
-    @Nullable IdempotencyScope scope) {
+    DeliveryStep step) {
 
   static final CallDefaults DEFAULT =
-      new CallDefaults(null, null, null, Baggage.EMPTY, null, false, null, null, null, null);
+      new CallDefaults(
+          null, null, null, Baggage.EMPTY, null, false, null, null, null, DeliveryStep.UNNAMED);
 
   CallDefaults withDeadline(Duration newDeadline) {
     return new CallDefaults(
@@ -47,7 +48,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults withPriority(Priority newPriority) {
@@ -61,7 +62,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults onBehalfOf(CallContext parent) {
@@ -75,7 +76,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults detachedFor(Duration newDeadline) {
@@ -89,7 +90,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults withHeader(String name, String value) {
@@ -103,7 +104,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults withSession(Session newSession) {
@@ -117,7 +118,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults withOwner(String service) {
@@ -131,20 +132,20 @@ record CallDefaults(
         service,
         entityKey,
         idempotencyKey,
-        scope);
+        step);
   }
 
   CallDefaults withEntityKey(String key) {
     return new CallDefaults(
-        deadline, priority, context, baggage, session, detached, owner, key, idempotencyKey, scope);
+        deadline, priority, context, baggage, session, detached, owner, key, idempotencyKey, step);
   }
 
   CallDefaults withIdempotencyKey(String key) {
     return new CallDefaults(
-        deadline, priority, context, baggage, session, detached, owner, entityKey, key, scope);
+        deadline, priority, context, baggage, session, detached, owner, entityKey, key, step);
   }
 
-  CallDefaults withScope(IdempotencyScope newScope) {
+  CallDefaults withStep(DeliveryStep newStep) {
     return new CallDefaults(
         deadline,
         priority,
@@ -155,7 +156,7 @@ record CallDefaults(
         owner,
         entityKey,
         idempotencyKey,
-        newScope);
+        newStep);
   }
 
   private static Duration requirePositive(Duration deadline) {

@@ -9,16 +9,25 @@ import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.MessageFingerprint;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A factory for the calls to one service. */
 final class CallFactory<C> {
 
+  private static final Logger LOG = LoggerFactory.getLogger(CallFactory.class);
+
+  private final Map<Operation<C>, MessageFingerprint> fingerprints = new ConcurrentHashMap<>();
+  private final AtomicBoolean unscopedStepLogged = new AtomicBoolean();
   private final ServiceContract<C> contract;
   private final Map<Operation<C>, OperationTarget<C>> targets;
   private final PublishedPolicy policy;
@@ -87,13 +96,6 @@ final class CallFactory<C> {
     Call<C> call = new Call<>(path, target, message, settings, completionListener);
     call.messageBytes = options.messageBytes();
     call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
-    String idempotencyKey =
-        options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
-    if (idempotencyKey != null) {
-      call.idempotency = new CallIdempotency(call, idempotencyKey, null);
-    } else if (operation.deduplicated()) {
-      supplyIdempotencyKey(call, source.scope());
-    }
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;
@@ -101,14 +103,32 @@ final class CallFactory<C> {
     return call;
   }
 
-  private void supplyIdempotencyKey(Call<C> call, @Nullable IdempotencyScope scope) {
-    if (scope == null) {
+  /** Gives a call that is about to start its idempotency key and its place in a delivery. */
+  void identify(Call<C> call, CallDefaults source, CallOptions options) {
+    DeliveryStep step = source.step();
+    String explicitKey =
+        options.idempotencyKey() == null ? source.idempotencyKey() : options.idempotencyKey();
+    Operation<C> operation = call.target.operation();
+    DeliveryScope scope = DeliveryScope.forCallFrom(call.parentContext);
+    if (scope != null && !operation.streamsArgument()) {
+      MessageFingerprint type =
+          fingerprints.computeIfAbsent(
+              operation, any -> new MessageFingerprint(operation.message()));
+      call.delivery = DeliveryCall.join(scope, call, type, step, explicitKey);
+    }
+    if (explicitKey != null || (operation.deduplicated() && scope != null)) {
+      call.idempotency = new CallIdempotency(call, explicitKey);
+    } else if (operation.deduplicated()) {
       RandomGenerator random = environment.node().random();
-      String key = IdempotencyKeys.forCall(random.nextLong(), random.nextLong());
-      call.idempotency = new CallIdempotency(call, key, null);
-    } else {
-      call.idempotency = new CallIdempotency(call, null, scope);
-      scope.add(call);
+      call.idempotency =
+          new CallIdempotency(call, IdempotencyKeys.forCall(random.nextLong(), random.nextLong()));
+    }
+    if (scope == null && step.name() != null && unscopedStepLogged.compareAndSet(false, true)) {
+      LOG.warn(
+          "The step name of a call to {} has no effect, because the call is not part of a"
+              + " delivery. In a handler, use its clients parameter. In a service that a handler"
+              + " calls, use onBehalfOf(replyTo) after the message handler has returned.",
+          call.target.path());
     }
   }
 }

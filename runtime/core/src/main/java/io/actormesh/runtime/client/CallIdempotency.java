@@ -2,7 +2,6 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.keyed.DeduplicatedOperations;
-import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
@@ -21,27 +20,19 @@ public final class CallIdempotency {
 
   private final Call<?> call;
 
-  /** The delivery that assigns the key, or null if the key is known from the start. */
-  private final @Nullable IdempotencyScope scope;
-
-  private volatile @Nullable String key;
+  /** The key, or null if the call's delivery assigns it. */
+  private final @Nullable String key;
 
   /** Whether the endpoint of the latest attempt deduplicates the operation. */
   private volatile boolean honored;
 
-  CallIdempotency(Call<?> call, @Nullable String key, @Nullable IdempotencyScope scope) {
+  CallIdempotency(Call<?> call, @Nullable String key) {
     this.call = call;
     this.key = key;
-    this.scope = scope;
   }
 
-  /** Returns the key. The key of a delivery's call is null until {@link #admit} has assigned it. */
   @Nullable String key() {
-    return key;
-  }
-
-  void assign(String newKey) {
-    key = newKey;
+    return key == null && call.delivery != null ? call.delivery.scoped().key() : key;
   }
 
   /** Returns whether the call can be retried even if its latest attempt has started. */
@@ -49,8 +40,21 @@ public final class CallIdempotency {
     return honored;
   }
 
-  /** Fails the call if its operation is not deduplicated. Returns whether the call was failed. */
-  public boolean rejectIfNotDeduplicated() {
+  /**
+   * Fails the call if its operation accepts no key or requires one. Returns whether it was failed.
+   */
+  public boolean rejectIfInvalid() {
+    if (call.target.operation().requiresIdempotencyKey()
+        && key != null
+        && IdempotencyKeys.isForCall(key)) {
+      call.fail(
+          FailureCode.BAD_REQUEST,
+          Started.NO,
+          "The operation requires an idempotency key. Send a unique value in the"
+              + " Idempotency-Key header, or use withIdempotencyKey.",
+          null);
+      return true;
+    }
     if (call.target.operation().deduplicated()) {
       return false;
     }
@@ -73,10 +77,6 @@ public final class CallIdempotency {
     Map<String, String> labels = endpoint.info().labels();
     honored = DeduplicatedOperations.contains(labels, call.operation());
     if (honored) {
-      if (scope != null) {
-        String partitions = labels.getOrDefault(HeldPartitions.LABEL, "");
-        scope.assignKeys(call, partitions.substring(0, Math.max(0, partitions.indexOf(';'))));
-      }
       return true;
     }
     String current = key;

@@ -17,6 +17,7 @@ public final class CallReport {
   private @Nullable String endpoint;
   private int queuedMicros;
   private int servedMicros;
+  boolean replayed;
 
   void fill(
       Priority callPriority,
@@ -67,5 +68,10 @@ public final class CallReport {
    */
   public int servedMicros() {
     return servedMicros;
+  }
+
+  /** Returns whether the reply is that of an earlier call with the same idempotency key. */
+  public boolean replayed() {
+    return replayed;
   }
 }

@@ -33,6 +33,9 @@ final class DefaultsText {
     if (defaults.idempotencyKey() != null) {
       text.add("idempotency-key=" + encode(defaults.idempotencyKey()));
     }
+    if (defaults.step().name() != null) {
+      text.add("step=" + encode(defaults.step().name()));
+    }
     if (defaults.deadline() != null) {
       text.add((defaults.detached() ? "detached=" : "deadline=") + defaults.deadline());
     }
@@ -63,6 +66,7 @@ final class DefaultsText {
           switch (name) {
             case "key" -> defaults.withEntityKey(value);
             case "idempotency-key" -> defaults.withIdempotencyKey(value);
+            case "step" -> defaults.withStep(new DeliveryStep(value, null, null));
             case "deadline" -> defaults.withDeadline(duration(value));
             case "detached" -> defaults.detachedFor(duration(value));
             case "priority" -> defaults.withPriority(Priority.valueOf(value));

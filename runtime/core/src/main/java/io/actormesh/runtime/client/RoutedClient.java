@@ -10,10 +10,12 @@ import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.replay.DeliveryScope;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -128,6 +130,11 @@ final class RoutedClient<C> implements ServiceClient<C> {
   }
 
   @Override
+  public ServiceClient<C> step(String name) {
+    return with(defaults.withStep(new DeliveryStep(DeliveryScope.requireStep(name), null, null)));
+  }
+
+  @Override
   public ServiceClient<C> withDeadline(Duration deadline) {
     return with(defaults.withDeadline(deadline));
   }
@@ -232,6 +239,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
           complete(call, future, outcome, inline || options.inline(), asStatus);
         };
     Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
+    callFactory.identify(call, defaults, options);
     future.onCancel(() -> cancel(call));
     path.start(call);
     return future;
@@ -266,26 +274,51 @@ final class RoutedClient<C> implements ServiceClient<C> {
 
   private void completeNow(
       Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean asStatus) {
-    Object reply = outcome.reply();
-    MeshFailure failure = outcome.failure();
-    if (reply != null) {
-      boolean delivered = future.complete(asStatus ? StatusReply.success(reply) : reply);
-      if (!delivered && reply instanceof Source<?, ?> stream) {
-        discard(call, stream);
-      }
-    } else if (defaults.scope() != null && isReplyLost(failure)) {
-      // The call has taken effect, and no redelivery of the event could obtain the reply.
-      Object substitute = IdempotencyScope.substituteReply(call);
-      future.complete(asStatus ? StatusReply.success(substitute) : substitute);
-    } else if (asStatus && failure instanceof Rejected rejected) {
-      future.complete(StatusReply.error(rejected.detail().message()));
-    } else {
-      future.completeExceptionally(failure);
+    Object reply =
+        outcome.reply() == null
+            ? onlyPossibleReply(call, future, outcome.failure())
+            : outcome.reply();
+    MeshFailure failure = reply == null ? outcome.failure() : null;
+    StatusReply<?> error =
+        asStatus && failure instanceof Rejected
+            ? StatusReply.error(failure.detail().message())
+            : null;
+    DeliveryCall delivery = call.delivery;
+    if (delivery != null) {
+      delivery
+          .scope()
+          .onCompleted(delivery.scoped(), failure, error == null ? failure : error.getError());
     }
+    DeliveryScope.runCallbacks(
+        delivery == null ? null : delivery.scope(),
+        () -> {
+          if (reply != null) {
+            boolean delivered = future.complete(asStatus ? StatusReply.success(reply) : reply);
+            if (!delivered && reply instanceof Source<?, ?> stream) {
+              discard(call, stream);
+            }
+          } else if (error != null) {
+            future.complete(error);
+          } else {
+            future.completeExceptionally(failure);
+          }
+        });
   }
 
-  private static boolean isReplyLost(@Nullable MeshFailure failure) {
-    return failure != null && failure.code() == FailureCode.REPLY_LOST;
+  /** Returns the lost reply of a delivery's call if its type has a single value, or else null. */
+  private static @Nullable Object onlyPossibleReply(
+      Call<?> call, MeshFuture<?> future, @Nullable MeshFailure failure) {
+    Operation<?> operation = call.target.operation();
+    if (call.delivery == null
+        || failure == null
+        || failure.code() != FailureCode.REPLY_LOST
+        || operation.replyKind() == ReplyKind.STATUS) {
+      return null;
+    }
+    call.delivery.scope().onApplied(future);
+    return operation.reply().orElse(null) instanceof Shape.Nothing nothing
+        ? nothing.instance()
+        : null;
   }
 
   /**

@@ -101,6 +101,20 @@ public interface ServiceClient<C> {
   }
 
   /**
+   * Returns a client whose call is the named step of an event handler or a message handler. A step
+   * takes effect once per event, operation and entity, and each redelivery receives its first
+   * outcome, even if the message, the order of the calls or the handler has changed. The operation,
+   * or the operations that its stateless service calls, must be deduplicated.
+   *
+   * @param name 1 to 255 characters, such as {@code refund}. The name {@code #n} stands for the
+   *     n-th unnamed call to the operation and entity
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  default ServiceClient<C> step(String name) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
+  }
+
+  /**
    * Returns a client whose calls use the given deadline. If a parent call has an earlier deadline,
    * the earlier deadline applies.
    */

@@ -51,6 +51,9 @@ public interface Entities {
    * reminders. Calls that arrive in the meantime wait, and are then served by an entity with empty
    * state.
    *
+   * <p>If an event handler erases the key of its event, the stage completes with 0 immediately, and
+   * the erasure runs after the handler has succeeded.
+   *
    * @return the number of deleted events, snapshots, states and reminders
    */
   CompletionStage<Integer> erase(String key);
@@ -65,4 +68,15 @@ public interface Entities {
 
   /** Deletes a reminder, and returns whether it existed. */
   CompletionStage<Boolean> cancelReminder(String key, String name);
+
+  /**
+   * Passivates an entity and deletes its idempotency keys whose outcome is unknown, so that their
+   * calls can run again. First verify in the entity's events that none of them has taken effect.
+   *
+   * @return the number of deleted keys
+   */
+  default CompletionStage<Integer> releaseKeys(String key) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " does not implement releaseKeys");
+  }
 }

@@ -10,7 +10,8 @@ import org.jetbrains.annotations.ApiStatus;
  * and component names are part of the wire format.
  *
  * @param key the entity's key; for {@link Action#KEYS}, the last key of the previous page
- * @param name the name of a reminder, or an empty string
+ * @param name the name of a reminder, the consumer that erases a key after its event {@code from},
+ *     or an empty string
  * @hidden
  */
 @ApiStatus.Internal
@@ -31,7 +32,8 @@ public record EntityRequest(
     PASSIVATE,
     ERASE,
     REMINDERS,
-    CANCEL_REMINDER
+    CANCEL_REMINDER,
+    RELEASE_KEYS
   }
 
   /** The outcome of a request. */

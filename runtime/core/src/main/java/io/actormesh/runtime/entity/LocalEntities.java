@@ -3,6 +3,7 @@ package io.actormesh.runtime.entity;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
 import io.actormesh.runtime.host.keyed.PartitionOwnership;
+import io.actormesh.runtime.state.StateDatabase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -28,7 +29,9 @@ public record LocalEntities(
       case EVENTS ->
           stored.get().events(key, request.from(), request.limit()).thenApply(Reply::ofEvents);
       case PASSIVATE -> whileStopped(key, () -> CompletableFuture.completedStage(0));
-      case ERASE -> erase(stored.get(), key);
+      case ERASE ->
+          erase(stored.get(), key, new StateDatabase.Handled(request.name(), request.from()));
+      case RELEASE_KEYS -> whileStopped(key, () -> stored.get().releaseKeys(key));
       case REMINDERS -> stored.get().reminders(key, request.limit()).thenApply(Reply::ofReminders);
       case CANCEL_REMINDER ->
           stored
@@ -38,8 +41,9 @@ public record LocalEntities(
     };
   }
 
-  private CompletionStage<Reply> erase(StoredEntities entities, String key) {
-    return whileStopped(key, () -> entities.erase(key));
+  private CompletionStage<Reply> erase(
+      StoredEntities entities, String key, StateDatabase.Handled handled) {
+    return whileStopped(key, () -> entities.erase(key, handled));
   }
 
   private CompletionStage<Reply> whileStopped(String key, Supplier<CompletionStage<Integer>> task) {

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -47,9 +48,19 @@ public final class RoutedEntities implements Entities {
   private final ActorSystem<?> system;
   private final Supplier<RegistrySnapshot> registry;
   private final String service;
+  private final Predicate<String> defersErasure;
 
   public RoutedEntities(
       ActorSystem<?> system, Supplier<RegistrySnapshot> registry, String service) {
+    this(system, registry, service, key -> false);
+  }
+
+  private RoutedEntities(
+      ActorSystem<?> system,
+      Supplier<RegistrySnapshot> registry,
+      String service,
+      Predicate<String> defersErasure) {
+    this.defersErasure = defersErasure;
     this.system = system;
     this.registry = registry;
     this.service = service;
@@ -72,7 +83,24 @@ public final class RoutedEntities implements Entities {
 
   @Override
   public CompletionStage<Integer> erase(String key) {
-    return send(Action.ERASE, key, "", 0, 1).thenApply(Reply::count);
+    return defersErasure.test(key) ? CompletableFuture.completedStage(0) : eraseAfter(key, "", 0);
+  }
+
+  String service() {
+    return service;
+  }
+
+  RoutedEntities deferring(Predicate<String> erasure) {
+    return new RoutedEntities(system, registry, service, erasure);
+  }
+
+  CompletionStage<Integer> eraseAfter(String key, String consumer, long sequenceNumber) {
+    return send(Action.ERASE, key, consumer, sequenceNumber, 1).thenApply(Reply::count);
+  }
+
+  @Override
+  public CompletionStage<Integer> releaseKeys(String key) {
+    return send(Action.RELEASE_KEYS, key, "", 0, 1).thenApply(Reply::count);
   }
 
   @Override
@@ -91,7 +119,8 @@ public final class RoutedEntities implements Entities {
     if (problem.isPresent()) {
       return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
     }
-    boolean needsOwner = action == Action.PASSIVATE || action == Action.ERASE;
+    boolean needsOwner =
+        action == Action.PASSIVATE || action == Action.ERASE || action == Action.RELEASE_KEYS;
     return attempt(
             needsOwner ? Optional.of(key) : Optional.empty(),
             replyTo -> new EntityRequest(action, service, key, name, from, limit, replyTo),

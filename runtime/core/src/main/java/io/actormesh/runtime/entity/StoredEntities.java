@@ -133,31 +133,32 @@ public record StoredEntities(
    * Erases an entity. The reminders are deleted first, so that none of them can restart the entity
    * if the remaining deletion fails.
    */
-  CompletionStage<Integer> erase(String key) {
+  CompletionStage<Integer> erase(String key, StateDatabase.Handled handled) {
     return persistenceId(key)
-        .thenCompose(id -> awaitErasable(id, MAX_ERASURE_CHECKS).thenApply(ready -> id))
+        .thenCompose(id -> awaitErasable(id, handled, MAX_ERASURE_CHECKS).thenApply(ready -> id))
         .thenCompose(
             id ->
                 reminderWrites.submit(
                     service,
                     key,
-                    () -> reminderStore.removeAll(service, key) + database.erase(id)));
+                    () -> reminderStore.removeAll(service, key) + database.erase(id, handled)));
   }
 
   /** Waits for consumers to acknowledge the entity's last events, and fails if they do not. */
-  private CompletionStage<Boolean> awaitErasable(String id, int checks) {
+  private CompletionStage<Boolean> awaitErasable(
+      String id, StateDatabase.Handled handled, int checks) {
     Executor executor =
         checks == MAX_ERASURE_CHECKS
             ? blocking
             : CompletableFuture.delayedExecutor(ERASURE_CHECK_MILLIS, MILLISECONDS, blocking);
-    return CompletableFuture.supplyAsync(() -> database.erasureObstacle(id), executor)
+    return CompletableFuture.supplyAsync(() -> database.erasureObstacle(id, handled), executor)
         .thenCompose(
             obstacle -> {
               if (obstacle.isEmpty()) {
                 return CompletableFuture.completedStage(true);
               }
               return checks > 1
-                  ? awaitErasable(id, checks - 1)
+                  ? awaitErasable(id, handled, checks - 1)
                   : CompletableFuture.failedStage(new IllegalStateException(obstacle.get()));
             });
   }
@@ -181,6 +182,10 @@ public record StoredEntities(
         stored.failures(),
         stored.type(),
         deliverable.test(stored.type()));
+  }
+
+  CompletionStage<Integer> releaseKeys(String key) {
+    return persistenceId(key).thenApplyAsync(database::releaseKeys, blocking);
   }
 
   CompletionStage<Boolean> cancelReminder(String key, String name) {

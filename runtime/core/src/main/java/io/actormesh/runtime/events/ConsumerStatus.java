@@ -25,7 +25,8 @@ public record ConsumerStatus(
     @Nullable Instant oldestPending,
     long parkedKeys,
     List<String> runningOn,
-    List<String> missingOn) {
+    List<String> missingOn,
+    boolean paused) {
 
   /** Returns the age of the oldest pending event, or zero if there is none. */
   public Duration oldestPendingAge(Instant now) {

@@ -87,4 +87,8 @@ public interface Consumers {
    * @return a stage with false if the key is not parked at this sequence number
    */
   CompletionStage<Boolean> skip(String consumer, String key, long sequenceNumber);
+
+  /** Applies a change. The stage has the number of affected events or keys. */
+  CompletionStage<Integer> change(
+      String consumer, ConsumerChange change, String key, long sequenceNumber);
 }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import java.util.List;
@@ -33,7 +34,8 @@ public record EventBatch(
     CallContext context,
     Executor executor,
     RegisteredConsumer registration,
-    Acknowledgement acknowledgement) {
+    Acknowledgement acknowledgement,
+    DeliveryAttempt attempt) {
 
   /**
    * Returns a string that identifies the delivery of {@code events().get(index)} to this consumer,

@@ -23,4 +23,7 @@ public interface EventProcessor {
    * parked at the event that fails.
    */
   CompletionStage<?> process(EventBatch batch);
+
+  /** Reports at startup that the entities of the source delete events after a snapshot. */
+  default void onSourceDeletesEvents() {}
 }

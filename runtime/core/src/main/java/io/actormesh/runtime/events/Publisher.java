@@ -17,7 +17,7 @@ public interface Publisher<T> {
 
   /**
    * Publishes a message that subscribers may handle in any order. If its handler fails, at most the
-   * messages with identical content wait for it.
+   * messages with identical content, or from the same delivery, wait for it.
    */
   CompletableFuture<Done> publish(T message);
 
@@ -40,4 +40,12 @@ public interface Publisher<T> {
    * @throws IllegalArgumentException if the key is invalid
    */
   Publisher<T> withIdempotencyKey(String key);
+
+  /**
+   * Returns a publisher whose message is the named step of a handler, and is stored once per event
+   * and ordering key; see {@link io.actormesh.runtime.client.ServiceClient#step}.
+   */
+  default Publisher<T> step(String name) {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement step");
+  }
 }

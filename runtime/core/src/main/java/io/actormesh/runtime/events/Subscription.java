@@ -2,6 +2,7 @@ package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.topic.RelayProtocol;
+import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,14 +20,24 @@ public final class Subscription<T, C> {
 
   private final Topic<T> topic;
   private final ServiceContract<C> subscriber;
-  private final boolean fromBeginning;
   private final String name;
+  private final ConsumerSettings settings;
 
   private Subscription(Topic<T> topic, ServiceContract<C> subscriber, boolean fromBeginning) {
+    this(
+        topic,
+        subscriber,
+        ConsumerSettings.builtIn(
+            RelayProtocol.subscriptionName(subscriber.name(), topic.name()),
+            topic.name(),
+            fromBeginning));
+  }
+
+  private Subscription(Topic<T> topic, ServiceContract<C> subscriber, ConsumerSettings settings) {
     this.topic = topic;
     this.subscriber = subscriber;
-    this.fromBeginning = fromBeginning;
-    this.name = RelayProtocol.subscriptionName(subscriber.name(), topic.name());
+    this.settings = settings;
+    this.name = settings.name();
   }
 
   /**
@@ -46,6 +57,25 @@ public final class Subscription<T, C> {
   public static <T, C> Subscription<T, C> fromBeginning(
       Topic<T> topic, ServiceContract<C> subscriber) {
     return new Subscription<>(topic, subscriber, true);
+  }
+
+  /**
+   * Returns a copy that handles at most the given number of keys concurrently for each host of the
+   * topic. The default is that of {@link EventConsumer#withConcurrency}.
+   *
+   * @throws IllegalArgumentException if the value is not between 1 and 1,024
+   */
+  public Subscription<T, C> withConcurrency(int keys) {
+    return new Subscription<>(topic, subscriber, settings.withConcurrency(keys));
+  }
+
+  /**
+   * Returns a copy whose handler may take the given time per message. The default is 30 seconds.
+   *
+   * @throws IllegalArgumentException if the timeout is not between 1 millisecond and 1 hour
+   */
+  public Subscription<T, C> withTimeout(Duration timeout) {
+    return new Subscription<>(topic, subscriber, settings.withTimeout(timeout));
   }
 
   /**
@@ -73,7 +103,17 @@ public final class Subscription<T, C> {
    */
   @ApiStatus.Internal
   public boolean startsAtBeginning() {
-    return fromBeginning;
+    return settings.fromBeginning();
+  }
+
+  /**
+   * Returns the settings of the delivery.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ConsumerSettings settings() {
+    return settings;
   }
 
   @Override

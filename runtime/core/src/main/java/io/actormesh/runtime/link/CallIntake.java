@@ -6,12 +6,14 @@ import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.CallHeader;
+import io.actormesh.runtime.link.frame.DeliveryFrame;
 import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.IdempotencyKeyFrame;
 import io.actormesh.runtime.link.frame.ReassemblyBudget;
 import io.actormesh.runtime.link.frame.ReceivedDefinitions;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class CallIntake {
   private int client;
   private @Nullable String entityKey;
   private @Nullable String idempotencyKey;
+  private @Nullable DeliveryTag delivery;
   private long batchNanos;
   private boolean batchStarted;
 
@@ -64,6 +67,11 @@ final class CallIntake {
     idempotencyKey = IdempotencyKeyFrame.read(body);
   }
 
+  /** Reads a DELIVERY frame, which applies to the next call. */
+  void onDelivery(ByteBuf body) {
+    delivery = DeliveryFrame.read(body);
+  }
+
   // The pending client hash, baggage and keys are cleared for every call, even a rejected call, so
   // that they never leak into the next call.
 
@@ -82,6 +90,12 @@ final class CallIntake {
   private @Nullable String takeIdempotencyKey() {
     String taken = idempotencyKey;
     idempotencyKey = null;
+    return taken;
+  }
+
+  private @Nullable DeliveryTag takeDelivery() {
+    DeliveryTag taken = delivery;
+    delivery = null;
     return taken;
   }
 
@@ -126,7 +140,8 @@ final class CallIntake {
         takeClient(),
         takeBaggage(),
         takeEntityKey(),
-        takeIdempotencyKey());
+        takeIdempotencyKey(),
+        takeDelivery());
   }
 
   /** Returns the arrival time of the current read batch. The clock is read only once per batch. */

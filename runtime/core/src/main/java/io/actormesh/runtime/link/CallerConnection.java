@@ -9,6 +9,7 @@ import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.ChunkedWrites;
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.runtime.link.frame.DeliveryFrame;
 import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameOutbox;
@@ -193,6 +194,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     if (idempotencyKey != null) {
       IdempotencyKeyFrame.write(writer, out, idempotencyKey);
     }
+    DeliveryFrame.write(writer, out, call.delivery());
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);
     Flow.Publisher<ByteBuf> argument = call.argument();
@@ -368,6 +370,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       return;
     }
     call.recordServerTimes(queued, served);
+    call.replayed = (flags & FrameType.REPLAYED) != 0;
     if ((flags & FrameType.STREAM) != 0) {
       StreamReader elements = streams.openReader(call.linkId);
       remove(call);

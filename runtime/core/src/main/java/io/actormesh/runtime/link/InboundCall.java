@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.stream.RejectedStream;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public abstract class InboundCall {
 
   private int queuedMicros;
   private int servedMicros;
+  private boolean replayed;
 
   /**
    * Records the queue time and service time of the call, which are reported to the caller on
@@ -139,6 +141,11 @@ public abstract class InboundCall {
     return null;
   }
 
+  /** Returns the place of the call in the delivery of an event, or null if it has none. */
+  public @Nullable DeliveryTag delivery() {
+    return null;
+  }
+
   /** Returns the baggage propagated with the call, which is empty by default. */
   public Baggage baggage() {
     return Baggage.EMPTY;
@@ -186,4 +193,14 @@ public abstract class InboundCall {
    * thread, or immediately if the call has already been recalled.
    */
   public abstract void onRecall(Runnable listener);
+
+  /** Returns whether the reply is that of an earlier call with the same idempotency key. */
+  public final boolean isReplayed() {
+    return replayed;
+  }
+
+  /** Marks the reply as replayed. Must be called on the thread that then completes the call. */
+  public final void markReplayed() {
+    replayed = true;
+  }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.link;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -119,6 +120,11 @@ final class LocalCall extends InboundCall {
   }
 
   @Override
+  public @Nullable DeliveryTag delivery() {
+    return call.delivery();
+  }
+
+  @Override
   public Baggage baggage() {
     return call.baggage();
   }
@@ -180,6 +186,7 @@ final class LocalCall extends InboundCall {
     boolean first = ENDED.compareAndSet(this, 0, 1);
     if (first) {
       call.recordServerTimes(queuedMicros(), servedMicros());
+      call.replayed = isReplayed();
     }
     return first;
   }

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.stream.RejectedStream;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.throttle.share.Claimant;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
@@ -92,6 +93,11 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
 
   /** Returns the idempotency key, or null if the call has none. */
   public @Nullable String idempotencyKey() {
+    return null;
+  }
+
+  /** Returns the place of the call in the delivery of an event, or null if it has none. */
+  public @Nullable DeliveryTag delivery() {
     return null;
   }
 
@@ -190,5 +196,10 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** Called instead of {@link #onRefused} when another cluster reports that the call failed. */
   protected void onRemoteFailure(RemoteFailure failure) {
     onRefused(Refusal.of(RefusalReason.INTERNAL, failure.message()), LoadReport.NONE);
+  }
+
+  /** Returns whether the reply is that of an earlier call with the same idempotency key. */
+  public final boolean isReplayed() {
+    return replayed;
   }
 }

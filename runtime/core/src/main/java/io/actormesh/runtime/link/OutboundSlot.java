@@ -41,6 +41,7 @@ abstract class OutboundSlot {
   @Nullable LoadReport replyLoad;
 
   boolean replyIsError;
+  boolean replayed;
 
   /** The queue time reported by the serving node in microseconds, or 0 until it is reported. */
   int queuedMicros;

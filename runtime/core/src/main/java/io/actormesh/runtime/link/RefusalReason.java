@@ -56,9 +56,15 @@ public enum RefusalReason {
   /** The outcome of an earlier call with the same idempotency key is unknown. */
   IDEMPOTENCY_KEY_IN_USE(28, FailureCode.IDEMPOTENCY_KEY_IN_USE, Started.MAYBE, false),
   /** An earlier call with the same idempotency key took effect, but has no stored reply. */
-  REPLY_LOST(29, FailureCode.REPLY_LOST, Started.YES, false);
+  REPLY_LOST(29, FailureCode.REPLY_LOST, Started.YES, false),
+  /** A view could not answer the service's query. */
+  VIEW_UNAVAILABLE(30, FailureCode.VIEW_UNAVAILABLE, Started.YES, false),
+  /** The service's query timed out while it waited for a view to apply events. */
+  VIEW_BEHIND(31, FailureCode.VIEW_BEHIND, Started.YES, false),
+  /** The service's query of a view had an invalid cursor or page size. */
+  BAD_QUERY(32, FailureCode.BAD_REQUEST, Started.YES, false);
 
-  private static final RefusalReason[] BY_NUMBER = new RefusalReason[30];
+  private static final RefusalReason[] BY_NUMBER = new RefusalReason[33];
 
   static {
     for (RefusalReason reason : values()) {

@@ -193,7 +193,11 @@ final class ReplyWriter {
     }
     int error = call.outcome() == ServerCall.Outcome.ERROR ? FrameType.ERROR : 0;
     ByteBuf out = outbox.nextFrameBuffer();
-    int start = writer.begin(out, FrameType.REPLY, error | (more ? FrameType.MORE : 0));
+    int start =
+        writer.begin(
+            out,
+            FrameType.REPLY,
+            error | (call.isReplayed() ? FrameType.REPLAYED : 0) | (more ? FrameType.MORE : 0));
     out.writeLong(call.id());
     FrameWriter.writeLoad(out, call.load());
     FrameWriter.writeTimes(out, call.queuedMicros(), call.servedMicros());

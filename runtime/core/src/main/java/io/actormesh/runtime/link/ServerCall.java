@@ -7,6 +7,7 @@ import io.actormesh.runtime.link.frame.CallHeader;
 import io.actormesh.runtime.link.frame.Reassembly;
 import io.actormesh.runtime.link.stream.RejectedStream;
 import io.actormesh.runtime.link.stream.StreamReader;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.Flow;
@@ -222,6 +223,11 @@ final class ServerCall extends InboundCall {
   @Override
   public @Nullable String idempotencyKey() {
     return header.idempotencyKey();
+  }
+
+  @Override
+  public @Nullable DeliveryTag delivery() {
+    return header.delivery();
   }
 
   @Override

@@ -268,6 +268,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
       case FrameType.CLIENT -> intake.onClient(body);
       case FrameType.ENTITY_KEY -> intake.onEntityKey(body);
       case FrameType.IDEMPOTENCY_KEY -> intake.onIdempotencyKey(body);
+      case FrameType.DELIVERY -> intake.onDelivery(body);
       case FrameType.CALL -> onCall(flags, body);
       case FrameType.CHUNK -> onChunk(flags, body);
       case FrameType.RECALL -> onRecall(body.readLong());

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +40,30 @@ public final class MessageFingerprint {
 
   private static final int HASH_BYTES = 16;
 
-  private final CompositeShape message;
-  private final Map<CompositeShape, int[]> componentsByName = new ConcurrentHashMap<>();
+  private final Shape message;
 
-  public MessageFingerprint(CompositeShape message) {
+  /** Receives each scalar outside a set or map, and returns whether the hash omits it. */
+  private final Predicate<Object> omitted;
+
+  private final Map<CompositeShape, int[]> componentsByName;
+
+  public MessageFingerprint(Shape message) {
+    this(message, any -> false, new ConcurrentHashMap<>());
+  }
+
+  private MessageFingerprint(
+      Shape message, Predicate<Object> omitted, Map<CompositeShape, int[]> componentsByName) {
     this.message = message;
+    this.omitted = omitted;
+    this.componentsByName = componentsByName;
+  }
+
+  MessageFingerprint omitting(Predicate<Object> scalars) {
+    return new MessageFingerprint(message, scalars, componentsByName);
+  }
+
+  private MessageFingerprint exact() {
+    return omitting(any -> false);
   }
 
   /** Returns the hash of a message. The salt prevents guessing a message from its stored hash. */
@@ -74,7 +94,8 @@ public final class MessageFingerprint {
     } else if (shape instanceof Shape.Maybe maybe) {
       put(out, maybe.value(), ((Optional<?>) value).orElse(null));
     } else if (shape instanceof Shape.Items items && items.rawType() == Set.class) {
-      putUnordered(out, (Collection<?>) value, (each, item) -> put(each, items.element(), item));
+      putUnordered(
+          out, (Collection<?>) value, (each, item) -> exact().put(each, items.element(), item));
     } else if (shape instanceof Shape.Items items) {
       putCount(out, ((Collection<?>) value).size());
       ((Collection<?>) value).forEach(item -> put(out, items.element(), item));
@@ -83,10 +104,12 @@ public final class MessageFingerprint {
           out,
           ((Map<?, ?>) value).entrySet(),
           (each, entry) -> {
-            put(each, entries.key(), entry.getKey());
-            put(each, entries.value(), entry.getValue());
+            exact().put(each, entries.key(), entry.getKey());
+            exact().put(each, entries.value(), entry.getValue());
           });
-    } else if (!(shape instanceof Shape.Nothing)) {
+    } else if (!(shape instanceof Shape.Nothing)
+        && !(shape instanceof Shape.Reference)
+        && !omitted.test(value)) {
       putScalar(out, value);
     }
   }
@@ -191,7 +214,7 @@ public final class MessageFingerprint {
     return ByteString.fromArray(digest.digest(), 0, HASH_BYTES);
   }
 
-  private static MessageDigest newDigest() {
+  static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

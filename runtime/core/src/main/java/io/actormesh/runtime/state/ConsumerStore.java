@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -191,4 +192,27 @@ public interface ConsumerStore {
    * because no consumer would receive the event.
    */
   Subscription listen(EventSource source, Listener listener);
+
+  /** Returns the IDs of the paused consumers. */
+  Set<Integer> paused();
+
+  /** Records whether a consumer is paused. Its events are captured in either case. */
+  void setPaused(RegisteredConsumer consumer, boolean paused);
+
+  /**
+   * Makes the handled events of a key pending again, and deletes the key's row if the consumer is a
+   * view. No node may be delivering the key.
+   *
+   * @param from the first sequence number
+   * @return the number of events that have become pending
+   */
+  long redeliver(RegisteredConsumer consumer, String key, long from);
+
+  /** Acts like {@link #retry}, but sets the next attempt to {@link DeliveryFailure#REEVALUATE}. */
+  boolean reevaluate(RegisteredConsumer consumer, String key);
+
+  /**
+   * Returns whether an event from before the given time is pending for a key that is not parked.
+   */
+  boolean hasProgressingEvents(RegisteredConsumer consumer, Instant before);
 }

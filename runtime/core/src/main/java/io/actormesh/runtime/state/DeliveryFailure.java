@@ -9,4 +9,8 @@ import java.time.Instant;
  * @param error the description of the last failure
  */
 public record DeliveryFailure(
-    long sequenceNumber, int attempts, String error, Instant nextAttempt) {}
+    long sequenceNumber, int attempts, String error, Instant nextAttempt) {
+
+  /** The time of the next attempt by which an operator has a rejection evaluated again. */
+  public static final Instant REEVALUATE = Instant.ofEpochMilli(1);
+}

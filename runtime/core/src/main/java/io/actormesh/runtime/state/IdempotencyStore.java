@@ -2,7 +2,6 @@ package io.actormesh.runtime.state;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,9 +37,15 @@ public interface IdempotencyStore {
    * The record of the first call with a key.
    *
    * @param owner a random number that identifies the execution; only it may change the entry
-   * @param fingerprint the hash of the message, or empty if repeats are not compared with it
+   * @param fingerprint empty if repeats are not compared with the message; otherwise its hash of 16
+   *     bytes, which may be followed by 16 bytes for an identity, or by more for a delivery
    */
   record KeyEntry(KeyId id, long owner, ByteString fingerprint, Status status, ByteString reply) {
+
+    /** Returns whether the erasure of the entity has removed the reply. */
+    public boolean isErased() {
+      return status == Status.REPLIED && reply.isEmpty();
+    }
 
     public KeyEntry with(Status newStatus, ByteString newReply) {
       return new KeyEntry(id, owner, fingerprint, newStatus, newReply);
@@ -64,13 +69,14 @@ public interface IdempotencyStore {
 
   /**
    * Makes the journal call {@code writes} for each write of an actor, until {@link #detach}. The
-   * supplier runs in the journal's actor.
+   * supplier runs in the journal's actor, and the write waits for its result.
    */
-  void attach(ActorRef actor, Supplier<List<Write>> writes);
+  void attach(ActorRef actor, Supplier<CompletionStage<List<Write>>> writes);
 
   void detach(ActorRef actor);
 
-  CompletionStage<Optional<Found>> find(KeyId id);
+  /** Returns the existing entries among the given ones, which must belong to one entity. */
+  CompletionStage<List<Found>> find(List<KeyId> ids);
 
   /** Inserts an entry without events. The result is false if the ID already exists. */
   CompletionStage<Boolean> insert(KeyEntry entry, Duration retention);
@@ -81,8 +87,8 @@ public interface IdempotencyStore {
   /** Restarts the retention time of an entry. */
   CompletionStage<?> renew(KeyId id, Duration retention);
 
-  /** Deletes an entry if it has expired. */
-  CompletionStage<?> deleteIfExpired(KeyId id);
+  /** Deletes an entry, if it still has the same owner. */
+  CompletionStage<?> delete(KeyEntry entry);
 
   /** Deletes at most {@code limit} expired entries of any service, and returns their number. */
   CompletionStage<Integer> deleteExpired(int limit);

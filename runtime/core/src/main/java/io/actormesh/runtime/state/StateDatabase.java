@@ -13,6 +13,11 @@ import org.apache.pekko.util.ByteString;
  */
 public interface StateDatabase {
 
+  /** An event that a consumer has handled, and that an erasure acknowledges if it is the last. */
+  record Handled(String consumer, long sequenceNumber) {
+    public static final Handled NONE = new Handled("", 0);
+  }
+
   /** A serialized event or durable state. */
   record Row(
       long sequenceNumber, Instant time, int serializer, String manifest, ByteString bytes) {}
@@ -46,13 +51,19 @@ public interface StateDatabase {
    * deleted rows. Its idempotency keys and its rows in views are deleted too. Fails if there is an
    * {@linkplain #erasureObstacle obstacle}.
    */
-  int erase(String persistenceId);
+  int erase(String persistenceId, Handled handled);
+
+  /** Deletes an actor's idempotency keys whose outcome is unknown, and returns their number. */
+  int releaseKeys(String persistenceId);
+
+  /** Returns the problems that {@link #check} tolerates, because they affect only some features. */
+  List<String> warnings();
 
   /**
    * Returns the reason why an actor cannot be erased now, such as events that a consumer has not
    * yet received, or empty if it can be erased.
    */
-  default Optional<String> erasureObstacle(String persistenceId) {
+  default Optional<String> erasureObstacle(String persistenceId, Handled handled) {
     return Optional.empty();
   }
 

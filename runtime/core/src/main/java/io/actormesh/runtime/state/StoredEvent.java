@@ -2,6 +2,7 @@ package io.actormesh.runtime.state;
 
 import java.time.Instant;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A committed event of an entity.
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
  * @param size the size of the serialized event in bytes
  * @param payload a function that deserializes the event on each call, and throws if it cannot. The
  *     result is the journal's form of the event, to which no event adapter has been applied
+ * @param origin the cause of the event, or null if its writer recorded none
  */
 public record StoredEvent(
     String key,
@@ -20,7 +22,8 @@ public record StoredEvent(
     Instant time,
     String adapterManifest,
     int size,
-    Supplier<Object> payload) {
+    Supplier<Object> payload,
+    @Nullable EventOrigin origin) {
 
   public EventPosition position() {
     return new EventPosition(sequenceNumber, writer);

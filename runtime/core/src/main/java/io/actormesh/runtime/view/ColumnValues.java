@@ -14,7 +14,10 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Year;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Conversions from Java values to column values. The limits are the same for all databases, so that
@@ -23,9 +26,15 @@ import java.time.temporal.TemporalAccessor;
 final class ColumnValues {
 
   private static final int MAX_DIGITS = 1000;
-  private static final int MAX_YEAR = 9999;
-  private static final Instant MIN_INSTANT = Instant.parse("0001-01-01T00:00:00Z");
-  private static final Instant MAX_INSTANT = Instant.parse("9999-12-31T23:59:59.999999999Z");
+  private static final LocalDateTime MIN_TIME =
+      LocalDateTime.of(0, 12, 31, 23, 59, 59, 999_999_000);
+  private static final LocalDateTime MAX_TIME = LocalDateTime.of(10_000, 1, 1, 0, 0);
+  private static final String REPLACEMENT = Character.toString(0xFFFD);
+  private static final Pattern UNSTORABLE = Pattern.compile("[\\x00\\p{Cs}]");
+
+  /** An escape sequence. The group matches NUL or an unpaired surrogate. */
+  private static final Pattern JSON_ESCAPE =
+      Pattern.compile("(?i)\\\\(?:ud[89ab]..\\\\ud[c-f]..|(u0000|ud[89a-f]..)|.)");
 
   private ColumnValues() {}
 
@@ -67,17 +76,16 @@ final class ColumnValues {
       case NUMERIC -> decimal(value);
       case TEXT -> text(value instanceof Enum<?> constant ? constant.name() : value.toString());
       case JSON -> json((String) value);
-      case INSTANT -> {
-        Instant instant = Instant.from((TemporalAccessor) value);
-        requireYear(!instant.isBefore(MIN_INSTANT) && !instant.isAfter(MAX_INSTANT));
-        yield instant.truncatedTo(MICROS).atOffset(ZoneOffset.UTC);
-      }
-      case DATE -> date((LocalDate) value);
+      case INSTANT ->
+          clamp(
+                  Instant.from((TemporalAccessor) value),
+                  MIN_TIME.toInstant(ZoneOffset.UTC),
+                  MAX_TIME.toInstant(ZoneOffset.UTC))
+              .truncatedTo(MICROS)
+              .atOffset(ZoneOffset.UTC);
+      case DATE -> clamp((LocalDate) value, MIN_TIME.toLocalDate(), MAX_TIME.toLocalDate());
       case TIME -> ((LocalTime) value).truncatedTo(MICROS);
-      case DATE_TIME -> {
-        LocalDateTime time = (LocalDateTime) value;
-        yield date(time.toLocalDate()).atTime(time.toLocalTime().truncatedTo(MICROS));
-      }
+      case DATE_TIME -> clamp((LocalDateTime) value, MIN_TIME, MAX_TIME).truncatedTo(MICROS);
     };
   }
 
@@ -99,29 +107,15 @@ final class ColumnValues {
   }
 
   private static String text(String text) {
-    if (text.indexOf(0) >= 0) {
-      throw containsNul();
-    }
-    if (!isStorable(text)) {
-      throw new IllegalArgumentException(
-          "contains an unpaired surrogate, which is not valid Unicode text");
-    }
-    return text;
+    return isStorable(text)
+        ? text
+        : UNSTORABLE.matcher(text).replaceAll(REPLACEMENT) + IndexedText.hashSuffix(text);
   }
 
   private static String json(String json) {
-    // Each backslash starts an escape sequence, whose second character may be a backslash.
-    for (int i = json.indexOf('\\'); i >= 0; i = json.indexOf('\\', i + 2)) {
-      if (json.startsWith("u0000", i + 1)) {
-        throw containsNul();
-      }
-    }
-    return json;
-  }
-
-  private static IllegalArgumentException containsNul() {
-    return new IllegalArgumentException(
-        "contains the character NUL (U+0000), which SQL text cannot store");
+    return JSON_ESCAPE
+        .matcher(json)
+        .replaceAll(escape -> escape.group(1) == null ? "$0" : REPLACEMENT);
   }
 
   private static BigDecimal decimal(Object value) {
@@ -138,14 +132,17 @@ final class ColumnValues {
     return number;
   }
 
-  private static LocalDate date(LocalDate date) {
-    requireYear(date.getYear() >= 1 && date.getYear() <= MAX_YEAR);
-    return date;
+  private static <T extends Comparable<? super T>> T clamp(T value, T min, T max) {
+    return value.compareTo(min) < 0 ? min : value.compareTo(max) > 0 ? max : value;
   }
 
-  private static void requireYear(boolean inRange) {
-    if (!inRange) {
-      throw new IllegalArgumentException("is outside the years 1 to " + MAX_YEAR);
-    }
+  /**
+   * Returns whether a column value stands for all times before the year 1 or after the year 9999.
+   */
+  static boolean isClamped(@Nullable Object value) {
+    return value instanceof TemporalAccessor time
+        && time.isSupported(ChronoField.YEAR)
+        && (time.get(ChronoField.YEAR) == MIN_TIME.getYear()
+            || time.get(ChronoField.YEAR) == MAX_TIME.getYear());
   }
 }

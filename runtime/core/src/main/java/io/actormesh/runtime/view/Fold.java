@@ -9,10 +9,7 @@ record Fold<R, E>(Class<E> type, BiFunction<Optional<R>, Event<E>, Optional<R>> 
 
   @SuppressWarnings("OptionalAssignedToNull") // The application's function may return null.
   Optional<R> apply(Optional<R> row, Event<Object> event) {
-    E value = type.cast(event.value());
-    Optional<R> result =
-        function.apply(
-            row, new Event<>(event.key(), event.sequenceNumber(), event.timestamp(), value));
+    Optional<R> result = function.apply(row, event.as(type));
     if (result == null) {
       throw new IllegalStateException(
           "The fold for "

@@ -77,7 +77,16 @@ public final class LocalViews {
           hosted.test(view.table().service())
               ? new ViewWriter(new RowUpdates<>(view, state), newPool("view-" + view.name(), 1))
               : null;
-      Version version = new Version(view, state, new ViewMonitor(view, state, writer, environment));
+      Version version =
+          new Version(
+              view,
+              state,
+              new ViewMonitor(
+                  view,
+                  state,
+                  writer,
+                  () -> view.versions().stream().anyMatch(this::isReady),
+                  environment));
       versions.put(view.table().consumer(), version);
     }
   }

@@ -7,6 +7,7 @@ import io.actormesh.runtime.state.view.ViewTable.Column;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * A validated query and the index that serves it.
  *
  * @param filters the column values of the filters, in the order of the index
- * @param satisfiable false if a filter has a value that no row can contain, such as text with NUL
+ * @param satisfiable false if a filter has a value that no row can contain
+ * @param clamped the exact values of the filters that their columns cannot tell from other values
  */
 record QueryPlan(
-    List<Column> index, List<@Nullable Object> filters, boolean descending, boolean satisfiable) {
+    List<Column> index,
+    List<@Nullable Object> filters,
+    boolean descending,
+    boolean satisfiable,
+    Map<Column, Object> clamped) {
 
   /**
    * Validates a query and selects its index.
@@ -32,6 +38,7 @@ record QueryPlan(
   static QueryPlan of(RowMapping<?> mapping, Selection selection) {
     ViewTable table = mapping.table();
     Map<Column, @Nullable Object> values = new LinkedHashMap<>();
+    Map<Column, Object> clamped = new HashMap<>();
     boolean satisfiable = true;
     for (Selection.Filter filter : selection.filters()) {
       RowField field = mapping.indexableField(filter.field());
@@ -46,6 +53,9 @@ record QueryPlan(
       Object value = checkType(table, field, filter.value());
       try {
         values.put(field.column(), field.toColumn(value));
+        if (value != null && ColumnValues.isClamped(values.get(field.column()))) {
+          clamped.put(field.column(), value);
+        }
       } catch (IllegalArgumentException notStorable) {
         values.put(field.column(), null);
         satisfiable = false;
@@ -67,9 +77,11 @@ record QueryPlan(
         .forEach(required::add);
     List<Column> index = selectIndex(table, required, values.size());
     List<@Nullable Object> filters = new ArrayList<>();
-    index.subList(0, values.size()).forEach(column -> filters.add(values.get(column)));
+    index
+        .subList(0, values.size())
+        .forEach(column -> filters.add(IndexedText.fit(table, column, values::get)));
     boolean descending = selection.orders().stream().anyMatch(Selection.Order::descending);
-    return new QueryPlan(index, filters, descending, satisfiable);
+    return new QueryPlan(index, filters, descending, satisfiable, clamped);
   }
 
   private static @Nullable Object checkType(

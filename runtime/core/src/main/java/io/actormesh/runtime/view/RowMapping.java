@@ -36,8 +36,8 @@ record RowMapping<R>(
   private static final int MAX_ROW_BYTES = 256 * 1024;
   private static final int MAX_INDEX_FIELDS = 8;
 
-  /** PostgreSQL limits an index entry to 2,704 bytes, of which the key may take 1,020. */
-  private static final int MAX_INDEXED_BYTES = 1500;
+  /** PostgreSQL limits an index entry to 2,704 bytes, of which the key may take 600. */
+  private static final int MAX_INDEXED_BYTES = 2000;
 
   static <R> RowMapping<R> of(String name, int version, String service, Class<R> type) {
     Shape rowShape = StoredType.of(service, List.of(type)).get(0).shape();
@@ -63,7 +63,7 @@ record RowMapping<R>(
       }
     }
     ViewTable table =
-        new ViewTable(name, version, service, Shapes.schema(shape), columns, List.of());
+        new ViewTable(name, version, service, Shapes.schema(shape), columns, List.of(), false);
     return new RowMapping<>(type, shape, new StoredCodec(shape), fields, table);
   }
 
@@ -84,15 +84,27 @@ record RowMapping<R>(
     if (!indexes.contains(index)) {
       indexes.add(index);
     }
-    ViewTable indexed =
+    return with(indexes, table.fromSnapshots());
+  }
+
+  RowMapping<R> fromSnapshots() {
+    return with(table.indexes(), true);
+  }
+
+  private RowMapping<R> with(List<List<Column>> indexes, boolean fromSnapshots) {
+    return new RowMapping<>(
+        type,
+        shape,
+        codec,
+        fields,
         new ViewTable(
             table.view(),
             table.version(),
             table.service(),
             table.rowSchema(),
             table.columns(),
-            indexes);
-    return new RowMapping<>(type, shape, codec, fields, indexed);
+            indexes,
+            fromSnapshots));
   }
 
   /**
@@ -152,10 +164,19 @@ record RowMapping<R>(
   List<@Nullable Object> values(R row, List<Column> columns) {
     List<@Nullable Object> values = new ArrayList<>(columns.size());
     for (Column column : columns) {
-      int position = table.columns().indexOf(column);
-      values.add(fields.get(position).toColumn(shape.value(row, position)));
+      values.add(IndexedText.fit(table, column, each -> columnValue(row, each)));
     }
     return values;
+  }
+
+  private @Nullable Object columnValue(R row, Column column) {
+    int position = table.columns().indexOf(column);
+    return fields.get(position).toColumn(shape.value(row, position));
+  }
+
+  /** Returns the exact value of a row's field, without {@code Optional}. */
+  @Nullable Object fieldValue(R row, Column column) {
+    return RowField.unwrap(shape.value(row, table.columns().indexOf(column)));
   }
 
   R decode(ByteString bytes) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.RowChange;
 import io.actormesh.runtime.state.view.ViewRow;
+import io.actormesh.runtime.state.view.ViewStore;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,15 +152,24 @@ record RowUpdates<R>(View<R> view, ViewState state) {
   private RowChange fold(Delivery delivery, @Nullable ViewRow stored) {
     ByteString encoded = stored == null ? null : stored.encoded();
     Optional<R> row = Optional.ofNullable(encoded).map(view.mapping()::decode);
+    long applied = delivery.from() - 1;
+    if (stored == null && applied > 0 && view.table().fromSnapshots()) {
+      Optional<ViewStore.Snapshot> snapshot =
+          state.store().snapshotFor(delivery.batch().persistenceId(), applied);
+      if (snapshot.isPresent()) {
+        row = view.initialRow(delivery.key(), snapshot.get().state());
+        applied = snapshot.get().sequenceNumber();
+      }
+    }
     for (Event<Object> event : delivery.batch().events()) {
-      if (event.sequenceNumber() >= delivery.from()) {
+      if (event.sequenceNumber() > applied) {
         row = view.apply(row, event);
       }
     }
     return new RowChange(
         delivery.key(),
         stored == null ? 0 : stored.sequenceNumber(),
-        delivery.batch().last(),
+        Math.max(applied, delivery.batch().last()),
         row.map(view.mapping()::encode).orElse(null));
   }
 

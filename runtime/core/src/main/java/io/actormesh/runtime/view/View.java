@@ -40,9 +40,14 @@ public final class View<R> {
   private final RowMapping<R> mapping;
   private final List<Fold<R, ?>> folds;
   private final @Nullable Predecessor<?, R> predecessor;
+  private final @Nullable BiFunction<String, Object, Optional<R>> initialRow;
 
   private View(
-      RowMapping<R> mapping, List<Fold<R, ?>> folds, @Nullable Predecessor<?, R> predecessor) {
+      RowMapping<R> mapping,
+      List<Fold<R, ?>> folds,
+      @Nullable Predecessor<?, R> predecessor,
+      @Nullable BiFunction<String, Object, Optional<R>> initialRow) {
+    this.initialRow = initialRow;
     this.mapping = mapping;
     this.folds = folds;
     this.predecessor = predecessor;
@@ -60,7 +65,7 @@ public final class View<R> {
    */
   public static <R> View<R> of(
       String name, int version, ServiceContract<?> source, Class<R> rowType) {
-    return new View<>(RowMapping.of(name, version, source.name(), rowType), List.of(), null);
+    return new View<>(RowMapping.of(name, version, source.name(), rowType), List.of(), null, null);
   }
 
   /**
@@ -88,7 +93,10 @@ public final class View<R> {
     }
     Fold<R, ?> added = new Fold<>(type, requireNonNull(fold, "fold"));
     return new View<>(
-        mapping, Stream.<Fold<R, ?>>concat(folds.stream(), Stream.of(added)).toList(), predecessor);
+        mapping,
+        Stream.<Fold<R, ?>>concat(folds.stream(), Stream.of(added)).toList(),
+        predecessor,
+        initialRow);
   }
 
   /**
@@ -100,7 +108,7 @@ public final class View<R> {
    *     or a byte array
    */
   public View<R> index(String... fields) {
-    return new View<>(mapping.withIndex(List.of(fields)), folds, predecessor);
+    return new View<>(mapping.withIndex(List.of(fields)), folds, predecessor, initialRow);
   }
 
   /**
@@ -135,7 +143,35 @@ public final class View<R> {
               predecessor.view().version()));
     }
     return new View<>(
-        mapping, folds, new Predecessor<>(previous, requireNonNull(convert, "convert")));
+        mapping,
+        folds,
+        new Predecessor<>(previous, requireNonNull(convert, "convert")),
+        initialRow);
+  }
+
+  /**
+   * Returns a copy that can be built although entities have deleted their first events. The row of
+   * such a key starts from its latest snapshot, and the later events are folded into it. Adding
+   * this method to a view requires a new version.
+   *
+   * @param type the type of the entity's state, as its snapshots store it
+   * @param toRow receives the key and the state, and returns the row, or empty if there is none
+   */
+  public <S> View<R> fromSnapshot(Class<S> type, BiFunction<String, S, Optional<R>> toRow) {
+    requireNonNull(type, "type");
+    requireNonNull(toRow, "toRow");
+    if (initialRow != null) {
+      throw new IllegalArgumentException(
+          "The " + this + " already starts from snapshots. Call fromSnapshot only once");
+    }
+    return new View<>(
+        mapping.fromSnapshots(),
+        folds,
+        predecessor,
+        (key, state) ->
+            requireNonNull(
+                toRow.apply(key, type.cast(state)),
+                "The function passed to View.fromSnapshot returned null (expected: an Optional)"));
   }
 
   /** Returns the name of the view. */
@@ -185,6 +221,10 @@ public final class View<R> {
 
   @Nullable Predecessor<?, R> predecessor() {
     return predecessor;
+  }
+
+  Optional<R> initialRow(String key, Object state) {
+    return requireNonNull(initialRow).apply(key, state);
   }
 
   /** Returns the row after an event. */

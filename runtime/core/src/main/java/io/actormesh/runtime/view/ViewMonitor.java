@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ final class ViewMonitor {
   private final CompletableFuture<Done> settled = new CompletableFuture<>();
   private @Nullable EventProcessor unstartedWriter;
   private final boolean hosted;
+  private final BooleanSupplier hasReadyPredecessor;
 
   /**
    * A time after all earlier events had become pending and all hosts ran the consumer, or null
@@ -63,12 +65,14 @@ final class ViewMonitor {
       View<?> view,
       ViewState state,
       @Nullable EventProcessor writer,
+      BooleanSupplier hasReadyPredecessor,
       LocalViews.Environment environment) {
     this.state = state;
     this.table = view.table();
     this.eventTypes = view.eventTypes();
     this.environment = environment;
     this.unstartedWriter = writer;
+    this.hasReadyPredecessor = hasReadyPredecessor;
     this.hosted = writer != null;
   }
 
@@ -178,6 +182,10 @@ final class ViewMonitor {
         buildTarget == null ? environment.clock().instant().plus(MAX_CLOCK_SKEW) : buildTarget;
     buildTarget = target;
     ConsumerBacklog backlog = state.consumers().backlog(consumer);
+    // Parked keys delay a version only while an earlier one, which has their rows, answers queries.
+    if (backlog.failingKeys() > 0 && !hasReadyPredecessor.getAsBoolean()) {
+      return !state.consumers().hasProgressingEvents(consumer, target);
+    }
     return !backlog.truncated() && backlog.oldest().map(target::isBefore).orElse(true);
   }
 

@@ -74,7 +74,13 @@ record ViewSource<P, R>(
               mapping.values(rows.get(limit - 1), plan.sortColumns()), stored.get(limit - 1).key());
       next = Optional.of(Cursors.encode(view, plan, last));
     }
-    return new ViewPage<>(rows.stream().map(this::converted).toList(), next);
+    return new ViewPage<>(
+        rows.stream().filter(row -> matchesExactly(plan, row)).map(this::converted).toList(), next);
+  }
+
+  private boolean matchesExactly(QueryPlan plan, P row) {
+    return plan.clamped().entrySet().stream()
+        .allMatch(filter -> filter.getValue().equals(mapping.fieldValue(row, filter.getKey())));
   }
 
   private Optional<P> decode(ViewRow row) {

@@ -69,7 +69,7 @@ final class ViewState {
     if (consumer.isEmpty()) {
       return new Snapshot(ViewStatus.BUILDING, null);
     }
-    if (consumer.get().incompleteKeys() > 0) {
+    if (consumer.get().incompleteKeys() > 0 && !table.fromSnapshots()) {
       return new Snapshot(ViewStatus.REFUSED, consumer.get());
     }
     return new Snapshot(entry.built() ? ViewStatus.READY : ViewStatus.BUILDING, consumer.get());
@@ -114,8 +114,7 @@ final class ViewState {
           String.format(
               Locale.ROOT,
               "The %s cannot be built, because entities of %s have deleted their first events"
-                  + " (number of keys: %s). Keep using the previous version, or erase these keys"
-                  + " and increase the version",
+                  + " (number of keys: %s). Add View.fromSnapshot, and increase the version",
               table,
               table.service(),
               consumer == null ? 0 : consumer.incompleteKeys());

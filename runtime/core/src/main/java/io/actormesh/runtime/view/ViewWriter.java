@@ -15,6 +15,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The processor of one version of a view. It alternates between reading the rows of new deliveries
@@ -26,6 +28,8 @@ final class ViewWriter implements EventProcessor {
 
   /** The maximum number of keys in one transaction, and in flight on one node. */
   static final int MAX_KEYS = 256;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ViewWriter.class);
 
   private final RowUpdates<?> updates;
   private final Executor executor;
@@ -40,13 +44,25 @@ final class ViewWriter implements EventProcessor {
 
   @Override
   public CompletionStage<Done> process(EventBatch batch) {
-    if (batch.registration().incompleteKeys() > 0) {
+    if (batch.registration().incompleteKeys() > 0 && !updates.view().table().fromSnapshots()) {
       // The build is refused. Discarding its events keeps them from piling up in the database.
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<Done> result = new CompletableFuture<>();
     enqueue(unread, new Delivery(batch, batch.first(), false, result));
     return result;
+  }
+
+  @Override
+  public void onSourceDeletesEvents() {
+    if (!updates.view().table().fromSnapshots()) {
+      LOG.warn(
+          "The entities of {} delete events after a snapshot, so the {} cannot be rebuilt from"
+              + " events. Its next version needs View.fromSnapshot, and a state that has all values of"
+              + " the row.",
+          updates.view().table().service(),
+          updates.view());
+    }
   }
 
   private synchronized <T> void enqueue(Queue<T> queue, T element) {

@@ -18,6 +18,9 @@ final class IdempotencyKeyHeader {
 
   static final String NAME = "Idempotency-Key";
 
+  /** The response header that marks the reply of an earlier request with the same key. */
+  static final String REPLAYED = "Idempotent-Replayed";
+
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencyKeyHeader.class);
 
   private final IngressObserver observer;

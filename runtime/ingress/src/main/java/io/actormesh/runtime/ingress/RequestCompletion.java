@@ -294,6 +294,9 @@ public final class RequestCompletion {
       exchange.session.addTokenToResponse(exchange);
     }
     headers.addAll(exchange.responseHeaders());
+    if (exchange.idempotencyKey != null && exchange.report != null && exchange.report.replayed()) {
+      headers.add(RawHeader.create(IdempotencyKeyHeader.REPLAYED, "true"));
+    }
     addRateLimitHeaders(exchange, headers);
     headers.add(RawHeader.create(RequestHead.REQUEST_ID, head.requestId()));
     headers.add(RawHeader.create(RequestHead.TRACE_PARENT, exchange.trace.traceparent()));

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
@@ -94,6 +95,9 @@ public final class RequestExchange implements Claimant {
 
   /** The client's idempotency key, or null if it sent none or the operation is not deduplicated. */
   @Nullable String idempotencyKey;
+
+  /** The report of the call, or null if nothing reads it. */
+  @Nullable CallReport report;
 
   /** The observer that records the request's metrics, or null until the route is known. */
   public @Nullable RouteObserver routeObserver;
@@ -233,6 +237,7 @@ public final class RequestExchange implements Claimant {
       @Nullable Priority priority,
       String callerName,
       Set<String> baggageNames) {
+    report = record != null ? record.report : idempotencyKey == null ? null : new CallReport();
     return new CallOptions(
         deadline,
         priority,
@@ -244,7 +249,7 @@ public final class RequestExchange implements Claimant {
         BaggageHeaders.extract(head.baggageHeaders(), baggageNames),
         session == null ? null : session.session(),
         true,
-        record == null ? null : record.report,
+        report,
         messageBytes,
         entityKey,
         idempotencyKey);

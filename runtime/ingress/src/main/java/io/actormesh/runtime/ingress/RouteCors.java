@@ -23,9 +23,6 @@ final class RouteCors {
             .flatMap(route -> route.request().headers().stream())
             .filter(header -> !header.cookie())
             .map(HeaderParameter::name);
-    if (routes.all().stream().anyMatch(route -> route.operation().deduplicated())) {
-      allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
-    }
     // Browsers never expose Set-Cookie to scripts, and Vary is intended for caches.
     Stream<String> exposed =
         routes.all().stream()
@@ -33,6 +30,10 @@ final class RouteCors {
             .flatMap(response -> response.headers().stream())
             .map(HeaderTemplate::name)
             .filter(name -> !name.equalsIgnoreCase("Set-Cookie") && !name.equalsIgnoreCase("Vary"));
+    if (routes.all().stream().anyMatch(route -> route.operation().deduplicated())) {
+      allowed = Stream.concat(allowed, Stream.of(IdempotencyKeyHeader.NAME));
+      exposed = Stream.concat(exposed, Stream.of(IdempotencyKeyHeader.REPLAYED));
+    }
     return new IngressSecurity.Cors(
         settings.origins(),
         settings.methods(),

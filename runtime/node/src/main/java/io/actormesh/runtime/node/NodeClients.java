@@ -2,7 +2,6 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
@@ -17,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +43,13 @@ public record NodeClients(
   }
 
   /**
-   * Returns the clients for one delivery of an event. Their calls have the given parent, and take
-   * their idempotency keys from the scope.
+   * Returns the clients for one delivery of an event. Their calls have the given parent.
+   *
+   * @param decorator adapts the entity API to the delivery
    */
-  public ServiceClients forDelivery(CallContext parent, IdempotencyScope scope) {
+  public ServiceClients forDelivery(CallContext parent, UnaryOperator<Entities> decorator) {
     return new ServiceScopedClients(
-        this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, scope));
+        this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, decorator));
   }
 
   /** Returns clients without side effects, for a behavior that is started only to inspect it. */
@@ -56,7 +57,7 @@ public record NodeClients(
     return new ProbeClients(forService(service), system.ignoreRef());
   }
 
-  private record Delivery(CallContext parent, IdempotencyScope scope) {}
+  private record Delivery(CallContext parent, UnaryOperator<Entities> decorator) {}
 
   private record ServiceScopedClients(
       NodeClients node,
@@ -75,7 +76,7 @@ public record NodeClients(
     private <C> ServiceClient<C> newClient(ServiceContract<C> contract) {
       return delivery == null
           ? node.clients().client(contract, service)
-          : delivery.scope().bind(node.clients().client(contract, delivery.parent()));
+          : node.clients().client(contract, delivery.parent());
     }
 
     @Override
@@ -91,7 +92,8 @@ public record NodeClients(
 
     @Override
     public Entities entities(String name) {
-      return node.entities().apply(name);
+      Entities entities = node.entities().apply(name);
+      return delivery == null ? entities : delivery.decorator().apply(entities);
     }
 
     @Override

@@ -46,7 +46,7 @@ final class AttemptLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer next) {
-    if (call.idempotency != null && call.idempotency.rejectIfNotDeduplicated()) {
+    if (call.idempotency != null && call.idempotency.rejectIfInvalid()) {
       return;
     }
     call.preparePick(ticker.nowNanos());
@@ -79,7 +79,8 @@ final class AttemptLayer implements CallLayer {
   }
 
   private <C> void send(Call<C> call, Endpoint endpoint) {
-    if (call.idempotency != null && !call.idempotency.admit(endpoint)) {
+    if ((call.idempotency != null && !call.idempotency.admit(endpoint))
+        || (call.delivery != null && !call.delivery.admit(call, endpoint))) {
       return;
     }
     try {

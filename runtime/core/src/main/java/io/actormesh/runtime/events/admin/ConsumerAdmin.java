@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.admin;
 
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import java.util.List;
@@ -73,4 +74,8 @@ public interface ConsumerAdmin {
 
   /** Deletes the registration and the pending events of a consumer that no node runs. */
   CompletionStage<Done> retire(Registered consumer);
+
+  /** Applies a change, and returns the number of affected events or keys. */
+  CompletionStage<Integer> change(
+      Registered consumer, ConsumerChange change, String key, long sequenceNumber);
 }

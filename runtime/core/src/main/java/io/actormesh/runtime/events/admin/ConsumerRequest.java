@@ -23,7 +23,11 @@ public record ConsumerRequest(
     PARKED,
     RETRY,
     SKIP,
-    RETIRE
+    RETIRE,
+    PAUSE,
+    RESUME,
+    REDELIVER,
+    REEVALUATE
   }
 
   /** The outcome of a request. */

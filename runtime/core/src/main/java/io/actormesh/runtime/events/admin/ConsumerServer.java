@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.admin;
 
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
@@ -69,6 +70,10 @@ public final class ConsumerServer {
           consumers
               .skip(name, key, request.number())
               .thenApply(skipped -> Reply.ofCount(skipped ? 1 : 0));
+      case PAUSE, RESUME, REDELIVER, REEVALUATE ->
+          consumers
+              .change(name, ConsumerChange.valueOf(request.action().name()), key, request.number())
+              .thenApply(Reply::ofCount);
       case RETIRE -> consumers.remove(name).thenApply(done -> Reply.ofCount(0));
     };
   }

@@ -4,6 +4,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Action;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
@@ -105,6 +106,19 @@ public final class RoutedConsumerAdmin implements ConsumerAdmin {
   public CompletionStage<Done> retire(Registered consumer) {
     return send(Optional.empty(), consumer, Action.RETIRE, "", 0)
         .thenApply(reply -> Done.getInstance());
+  }
+
+  @Override
+  public CompletionStage<Integer> change(
+      Registered consumer, ConsumerChange change, String key, long sequenceNumber) {
+    boolean needsKey = change == ConsumerChange.REDELIVER || change == ConsumerChange.REEVALUATE;
+    return send(
+            needsKey ? HeldPartitions.validateKey("key", key) : Optional.empty(),
+            consumer,
+            Action.valueOf(change.name()),
+            key,
+            sequenceNumber)
+        .thenApply(Reply::count);
   }
 
   private static Optional<String> validateUnlessEmpty(String name, String key) {

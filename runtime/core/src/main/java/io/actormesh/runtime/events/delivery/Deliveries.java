@@ -58,7 +58,9 @@ final class Deliveries {
       }
       List<StoredEvent> batch = state.nextBatch(settings.maxBatch());
       int attempt = state.failures(batch.get(0).sequenceNumber()) + 1;
-      Task.Deliver task = new Task.Deliver(++lastId, state.key, batch, attempt);
+      Task.Deliver task =
+          new Task.Deliver(
+              ++lastId, state.key, batch, attempt, attempt > 1 ? state.earlierFailure() : null);
       inFlight.put(task.id(), new InFlight(task, now + settings.timeout().toMillis()));
       tasks.accept(task);
     }

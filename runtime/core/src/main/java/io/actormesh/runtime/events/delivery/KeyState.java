@@ -189,6 +189,10 @@ final class KeyState {
     return failure != null && failure.sequenceNumber() == sequenceNumber ? failure.attempts() : 0;
   }
 
+  @Nullable DeliveryFailure earlierFailure() {
+    return earlierFailure;
+  }
+
   void onDelivered(List<StoredEvent> batch) {
     buffer.remove(batch.size());
     long first = unacknowledged == null ? batch.get(0).sequenceNumber() : unacknowledged.first();

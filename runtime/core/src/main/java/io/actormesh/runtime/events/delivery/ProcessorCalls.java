@@ -9,7 +9,10 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.tracing.MeshSpan;
@@ -18,6 +21,8 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,7 +70,10 @@ final class ProcessorCalls {
    * @param outcome completed with the result; the caller fails it if the delivery times out
    */
   void call(Task.Deliver task, CompletableFuture<@Nullable Void> outcome) {
-    MeshSpan span = startSpan(task, outcome);
+    // A batch of several events has no single cause.
+    EventOrigin origin =
+        task.events().size() == 1 ? originOf(task.events().get(0)) : EventOrigin.NONE;
+    MeshSpan span = startSpan(task, origin.trace(), outcome);
     CallContext context =
         new CallContext(
             settings.service(),
@@ -74,8 +82,8 @@ final class ProcessorCalls {
             Priority.SHEDDABLE,
             environment.ticker().nowNanos() + settings.timeout().toNanos(),
             1,
-            span == null ? TraceContext.root(environment.random()) : span.trace(),
-            null,
+            span == null ? childOf(origin.trace()) : span.trace(),
+            origin.identity(),
             Baggage.EMPTY);
     Scope scope = new Scope(task.key(), context, span, outcome);
     CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
@@ -100,6 +108,26 @@ final class ProcessorCalls {
       result.completeExceptionally(failure);
     }
     var unused = result.whenComplete((value, failure) -> complete(outcome, failure));
+  }
+
+  private static EventOrigin originOf(StoredEvent event) {
+    return Objects.requireNonNullElse(event.origin(), EventOrigin.NONE);
+  }
+
+  private TraceContext childOf(@Nullable TraceContext cause) {
+    return cause == null
+        ? TraceContext.root(environment.random())
+        : cause.child(environment.random());
+  }
+
+  private DeliveryAttempt attempt(Task.Deliver task) {
+    DeliveryFailure previous = task.previous();
+    return new DeliveryAttempt(
+        environment.random().nextLong(),
+        task.attempt() - 1,
+        previous == null ? "" : previous.error(),
+        previous != null && previous.nextAttempt().equals(DeliveryFailure.REEVALUATE),
+        task.events().get(0).origin() == null);
   }
 
   private static void complete(CompletableFuture<?> future, @Nullable Throwable failure) {
@@ -128,8 +156,23 @@ final class ProcessorCalls {
   private EventBatch batch(Task.Deliver task, Scope scope) {
     List<Event<Object>> events = new ArrayList<>(task.events().size());
     for (StoredEvent stored : task.events()) {
+      int part = 0;
       for (Object value : source.decoder().apply(stored)) {
-        events.add(new Event<>(task.key(), stored.sequenceNumber(), stored.time(), value));
+        String id =
+            Event.idOf(
+                registration.source().idPrefix(),
+                task.key(),
+                stored.sequenceNumber(),
+                stored.time(),
+                part++);
+        events.add(
+            new Event<>(
+                task.key(),
+                stored.sequenceNumber(),
+                stored.time(),
+                value,
+                id,
+                Optional.ofNullable(originOf(stored).identity())));
       }
     }
     long first = task.events().get(0).sequenceNumber();
@@ -144,15 +187,17 @@ final class ProcessorCalls {
         scope.context,
         scope,
         registration,
-        new Acknowledgement(task.key(), first, last.position()));
+        new Acknowledgement(task.key(), first, last.position()),
+        attempt(task));
   }
 
-  private @Nullable MeshSpan startSpan(Task.Deliver task, CompletableFuture<?> outcome) {
+  private @Nullable MeshSpan startSpan(
+      Task.Deliver task, @Nullable TraceContext cause, CompletableFuture<?> outcome) {
     Tracing tracing = environment.tracing();
     MeshSpan span =
         tracing == null
             ? null
-            : tracing.start("process " + settings.name(), SpanKind.CONSUMER, null);
+            : tracing.start("process " + settings.name(), SpanKind.CONSUMER, cause);
     if (span != null) {
       span.set(SEQUENCE_NUMBER, task.events().get(0).sequenceNumber()).set(ATTEMPT, task.attempt());
       var unused =

@@ -7,6 +7,7 @@ import io.actormesh.runtime.state.StoredEvent;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Work that the {@link DeliveryScheduler} requests. Each task's outcome is reported back to it. */
 sealed interface Task {
@@ -16,8 +17,15 @@ sealed interface Task {
    *
    * @param id a number that distinguishes this attempt from all others
    * @param attempt the number of the attempt for the first event, starting at 1
+   * @param previous the failure of the previous attempt, or null
    */
-  record Deliver(long id, String key, List<StoredEvent> events, int attempt) implements Task {}
+  record Deliver(
+      long id,
+      String key,
+      List<StoredEvent> events,
+      int attempt,
+      @Nullable DeliveryFailure previous)
+      implements Task {}
 
   /** A read of the pending events of a key. */
   record Read(String key, EventPosition after, int limit) implements Task {}

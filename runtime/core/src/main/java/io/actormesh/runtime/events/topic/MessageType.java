@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.replay.MessageFingerprint;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,10 +15,12 @@ public final class MessageType<T> {
   private final Class<T> type;
   private final StoredCodec codec;
   private final TypeSignature signature;
+  private final MessageFingerprint fingerprint;
 
   private MessageType(Class<T> type, StoredType stored) {
     RoundTripWarnings.log(stored.shape());
     this.type = type;
+    this.fingerprint = new MessageFingerprint(stored.shape());
     this.codec = new StoredCodec(stored.shape());
     this.signature =
         new TypeSignature(
@@ -36,6 +39,10 @@ public final class MessageType<T> {
 
   public TypeSignature signature() {
     return signature;
+  }
+
+  MessageFingerprint fingerprint() {
+    return fingerprint;
   }
 
   byte[] encode(T message) {

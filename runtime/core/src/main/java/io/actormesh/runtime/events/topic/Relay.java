@@ -1,16 +1,17 @@
 package io.actormesh.runtime.events.topic;
 
-import static java.util.Objects.requireNonNull;
-
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
-import io.actormesh.runtime.client.IdempotencyScope;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.MessageHandler;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.RelayProtocol.Command;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
+import io.actormesh.runtime.replay.DeliveryAttempt;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.HandlerOutcome;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
@@ -50,55 +51,45 @@ public final class Relay<T, C> {
       delivery.replyTo().tell(StatusReply.error(unreadable(e)));
       return Behaviors.same();
     }
-    try {
-      var unused =
-          handle(delivery, value).handle(Relay::toReply).thenAccept(delivery.replyTo()::tell);
-    } catch (Exception | LinkageError | AssertionError e) {
-      // Restarting the actor would also fail the deliveries of other keys.
-      delivery.replyTo().tell(toReply(null, e));
-    }
+    var unused =
+        handle(delivery, value).handle(Relay::toReply).thenAccept(delivery.replyTo()::tell);
     return Behaviors.same();
   }
 
-  private CompletionStage<?> handle(Deliver delivery, T value) {
-    IdempotencyScope scope =
-        IdempotencyScope.of(
+  private CompletionStage<Done> handle(Deliver delivery, T value) {
+    CallContext call = CallContext.current().orElseThrow();
+    DeliveryScope topic = DeliveryScope.forCallFrom(call);
+    DeliveryScope scope =
+        DeliveryScope.of(
+            topic == null ? DeliveryAttempt.UNKNOWN : topic.attempt(),
             subscription.name(),
             delivery.key(),
             Long.toString(delivery.sequenceNumber()),
             Long.toString(delivery.timestamp().toEpochMilli()));
-    return requireNonNull(
-        handler.handle(
-            new Event<>(delivery.key(), delivery.sequenceNumber(), delivery.timestamp(), value),
-            scope.bind(clients.client(subscription.subscriber(), parent()))),
-        "The message handler returned null (expected: a CompletionStage)");
+    // The subscribing service calls itself, as it does for a reminder, and needs no access rule.
+    CallContext parent = scope.bind(call, subscription.subscriber().name());
+    String id =
+        Event.idOf(
+            TopicProtocol.idPrefix(subscription.topic().name()),
+            delivery.key(),
+            delivery.sequenceNumber(),
+            delivery.timestamp(),
+            0);
+    Event<T> message =
+        new Event<>(
+            delivery.key(),
+            delivery.sequenceNumber(),
+            delivery.timestamp(),
+            value,
+            id,
+            Optional.ofNullable(call.identity()));
+    return HandlerOutcome.of(
+        scope.bind(call, call.service()),
+        () -> handler.handle(message, clients.client(subscription.subscriber(), parent)));
   }
 
-  /**
-   * Returns the context of the current delivery, with the subscribing service in place of the
-   * relay. The service then calls itself, as it does for a reminder, and needs no access rule.
-   */
-  private CallContext parent() {
-    CallContext call = CallContext.current().orElseThrow();
-    return new CallContext(
-        subscription.subscriber().name(),
-        call.operation(),
-        call.caller(),
-        call.priority(),
-        call.deadlineNanos(),
-        call.attempt(),
-        call.trace(),
-        call.identity(),
-        call.baggage());
-  }
-
-  private static StatusReply<Done> toReply(@Nullable Object result, @Nullable Throwable failure) {
-    if (failure != null) {
-      return StatusReply.error(TopicFailures.describe(failure));
-    }
-    return result instanceof StatusReply<?> status && status.isError()
-        ? StatusReply.error(String.valueOf(status.getError().getMessage()))
-        : StatusReply.ack();
+  private static StatusReply<Done> toReply(@Nullable Done done, @Nullable Throwable failure) {
+    return failure == null ? StatusReply.ack() : StatusReply.error(TopicFailures.describe(failure));
   }
 
   private String unreadable(CodecException cause) {

@@ -1,12 +1,15 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
+import io.actormesh.runtime.replay.DeliveryScope;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -15,9 +18,12 @@ public final class RelayCalls implements EventProcessor {
 
   private final Clients clients;
   private final ServiceContract<RelayProtocol.Command> relay;
+  private final Duration timeout;
 
   /** Creates a processor for a consumer whose batches contain a single event. */
-  public RelayCalls(Clients clients, ServiceContract<RelayProtocol.Command> relay) {
+  public RelayCalls(
+      Clients clients, ServiceContract<RelayProtocol.Command> relay, Duration timeout) {
+    this.timeout = timeout;
     this.clients = clients;
     this.relay = relay;
   }
@@ -26,8 +32,13 @@ public final class RelayCalls implements EventProcessor {
   public CompletionStage<Done> process(EventBatch batch) {
     Event<Object> event = batch.events().get(0);
     byte[] payload = ((Published) event.value()).payload();
-    return clients
-        .client(relay, batch.context())
+    // The scope only carries the attempt to the relay, which derives the keys.
+    ServiceClient<RelayProtocol.Command> client =
+        clients.client(
+            relay,
+            DeliveryScope.of(batch.attempt()).bind(batch.context(), batch.context().service()));
+    // Without an explicit timeout, the deadline in the policy of the relay applies.
+    return (timeout.equals(RelayProtocol.TIMEOUT) ? client : client.withDeadline(timeout))
         .askWithStatus(
             replyTo ->
                 new Deliver(

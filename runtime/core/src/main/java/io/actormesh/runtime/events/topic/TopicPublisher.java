@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.events.Publisher;
@@ -13,6 +14,7 @@ import io.actormesh.runtime.events.topic.TopicProtocol.Publish;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.replay.DeliveryScope;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,13 +27,18 @@ public final class TopicPublisher<T> implements Publisher<T> {
   private final Topic<T> topic;
   private final ServiceClient<Command> client;
   private final @Nullable String idempotencyKey;
+  private final @Nullable String step;
 
   public TopicPublisher(Topic<T> topic, ServiceClient<Command> client) {
-    this(topic, client, null);
+    this(topic, client, null, null);
   }
 
   private TopicPublisher(
-      Topic<T> topic, ServiceClient<Command> client, @Nullable String idempotencyKey) {
+      Topic<T> topic,
+      ServiceClient<Command> client,
+      @Nullable String idempotencyKey,
+      @Nullable String step) {
+    this.step = step;
     this.idempotencyKey = idempotencyKey;
     this.topic = topic;
     this.client = client;
@@ -61,7 +68,12 @@ public final class TopicPublisher<T> implements Publisher<T> {
 
   @Override
   public Publisher<T> withIdempotencyKey(String key) {
-    return new TopicPublisher<>(topic, client.withIdempotencyKey(key), key);
+    return new TopicPublisher<>(topic, client.withIdempotencyKey(key), key, step);
+  }
+
+  @Override
+  public Publisher<T> step(String name) {
+    return new TopicPublisher<>(topic, client, idempotencyKey, DeliveryScope.requireStep(name));
   }
 
   private CompletableFuture<Done> send(@Nullable String orderingKey, T message) {
@@ -76,8 +88,9 @@ public final class TopicPublisher<T> implements Publisher<T> {
     }
     String key = orderingKey == null ? unorderedKey(payload) : orderingKey;
     CompletableFuture<Done> call =
-        client.askWithStatus(
-            replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
+        new DeliveryStep(step, topic.type().fingerprint(), message)
+            .applyTo(client)
+            .askWithStatus(replyTo -> new Publish(key, topic.type().signature(), payload, replyTo));
     CompletableFuture<Done> result = call.newIncompleteFuture();
     var unusedReply =
         call.whenComplete(
@@ -104,6 +117,11 @@ public final class TopicPublisher<T> implements Publisher<T> {
    * repeated call must reach the entity that has recorded its idempotency key.
    */
   private String unorderedKey(byte[] payload) {
+    DeliveryScope scope = DeliveryStep.scopeOf(client);
+    // The release that wrote a legacy event may have published its message by the bytes.
+    if (idempotencyKey == null && scope != null && (step != null || !scope.attempt().legacy())) {
+      return "#" + scope.id();
+    }
     return "#"
         + UUID.nameUUIDFromBytes(idempotencyKey == null ? payload : idempotencyKey.getBytes(UTF_8));
   }

@@ -86,6 +86,13 @@ public final class PekkoInternals {
     return ActorPhase.PLAIN;
   }
 
+  /** Returns a started behavior without its interceptors. */
+  static Behavior<?> innermost(Behavior<?> started) {
+    return started instanceof InterceptorImpl<?, ?> layer
+        ? innermost(layer.nestedBehavior())
+        : started;
+  }
+
   /** Returns whether an interceptor is a supervisor that waits for a backoff or for children. */
   private static boolean isRestarting(BehaviorInterceptor<?, ?> interceptor) {
     try {

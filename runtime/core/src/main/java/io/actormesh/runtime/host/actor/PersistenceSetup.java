@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
@@ -42,6 +43,18 @@ public final class PersistenceSetup {
   /** Returns the journal of an event-sourced behavior, or an empty string for the default. */
   public String journalPluginId() {
     return (String) get(get(setup, "settings"), "journalPluginId");
+  }
+
+  /** Returns the buffer of {@code Effect().stash()}. */
+  public StashBuffer<?> stash() {
+    return (StashBuffer<?>) get(get(setup, "stashState"), "userStashBuffer");
+  }
+
+  /** Returns whether an event-sourced behavior deletes events after a snapshot. */
+  public boolean deletesEvents() {
+    Object retention = get(setup, "retention");
+    return retention.getClass().getSimpleName().startsWith("SnapshotCount")
+        && (Boolean) get(retention, "deleteEventsOnSnapshot");
   }
 
   /** Returns the event adapter of an event-sourced behavior, or empty if it has none. */

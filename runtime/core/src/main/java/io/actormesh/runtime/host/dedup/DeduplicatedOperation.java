@@ -2,15 +2,15 @@ package io.actormesh.runtime.host.dedup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
-import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
+import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.reply.ReplySender;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
@@ -43,6 +43,9 @@ final class DeduplicatedOperation {
   private final StoredCodec replies;
   private final Counters counters;
 
+  /** The only value of the reply type, such as {@code Done}, or null if there are several. */
+  private final @Nullable Object onlyReply;
+
   DeduplicatedOperation(Operation<?> operation, Counters counters) {
     this.name = operation.name();
     this.retention = operation.idempotencyKeyRetention().orElseThrow();
@@ -50,6 +53,10 @@ final class DeduplicatedOperation {
     this.fingerprint = new MessageFingerprint(operation.message());
     this.replies = new StoredCodec(operation.reply().orElseThrow());
     this.counters = counters;
+    this.onlyReply =
+        operation.reply().orElseThrow() instanceof Shape.Nothing nothing
+            ? nothing.instance()
+            : null;
   }
 
   Counters counters() {
@@ -59,31 +66,36 @@ final class DeduplicatedOperation {
   KeyedRequest request(
       HostedCall<?> call, Object message, String persistenceId, long owner, long nowNanos) {
     String key = requireNonNull(call.idempotencyKey());
-    String scopedKey = name + "\n" + scope(call.context()) + "\n" + key;
-    // A retry by the mesh has the same message. A redelivery must be recognized even if the handler
-    // puts a timestamp into its message, or has been changed in the meantime.
+    String scope = KeyOwners.scope(call.context());
+    ByteString empty = ByteString.emptyByteString();
+    // A retry by the mesh has the same message, and a redelivery is compared by its CallContent.
     ByteString hash =
         IdempotencyKeys.isSupplied(key)
-            ? ByteString.emptyByteString()
-            : fingerprint.of(message, scopedKey);
+            ? empty
+            : fingerprint.of(message, scoped(scope, key)).concat(KeyOwners.suffix(call, key));
     KeyEntry entry =
         new KeyEntry(
-            new KeyId(persistenceId, MessageFingerprint.ofText(scopedKey)),
-            owner,
-            hash,
-            Status.APPLIED,
-            ByteString.emptyByteString());
-    return new KeyedRequest(call, this, key, entry, retention(call, key, nowNanos));
+            id(persistenceId, scope, key), KeyOwners.mark(owner), hash, Status.APPLIED, empty);
+    DeliveryTag tag = call.delivery();
+    return new KeyedRequest(
+        call,
+        this,
+        key,
+        tag == null ? entry : RecordedCall.of(tag, false).addTo(entry),
+        retention(call, key, nowNanos));
   }
 
-  /**
-   * Returns the authenticated identity of an external client, whose keys must not collide with
-   * those of other clients. All other callers share a scope, because the node name and the
-   * inherited identity of a call within the mesh can differ between a call and its repeat.
-   */
-  private static String scope(CallContext context) {
-    String identity = context.identity();
-    return identity != null && MeshCaller.isIngress(context.caller()) ? identity : "";
+  KeyId id(String persistenceId, String scope, String key) {
+    return new KeyId(persistenceId, MessageFingerprint.ofText(scoped(scope, key)));
+  }
+
+  private String scoped(String scope, String key) {
+    return name + "\n" + scope + "\n" + key;
+  }
+
+  /** Returns whether a key of the given age has outlived the declared retention. */
+  boolean hasExpired(Duration age) {
+    return age.compareTo(retention.plus(RETRY_MARGIN)) > 0;
   }
 
   private Duration retention(HostedCall<?> call, String key, long nowNanos) {
@@ -93,7 +105,7 @@ final class DeduplicatedOperation {
     }
     // The mesh retries a call until its deadline, even if the declared retention is shorter.
     Duration minimum =
-        IdempotencyKeys.isForDelivery(key)
+        call.delivery() != null || IdempotencyKeys.isForDelivery(key)
             ? MIN_DELIVERY_RETENTION
             : MIN_MARGIN.plusNanos(timeLeftNanos);
     return retention.compareTo(minimum) < 0 ? minimum : retention;
@@ -132,8 +144,8 @@ final class DeduplicatedOperation {
     try {
       return switch (entry.status()) {
         case REPLIED -> {
-          Object value = replies.decode(entry.reply().toArray());
-          yield statusReply ? StatusReply.success(value) : value;
+          Object value = entry.isErased() ? onlyReply : replies.decode(entry.reply().toArray());
+          yield statusReply && value != null ? StatusReply.success(value) : value;
         }
         case REJECTED -> statusReply ? StatusReply.error(entry.reply().utf8String()) : null;
         case APPLIED, POSSIBLY_APPLIED -> null;

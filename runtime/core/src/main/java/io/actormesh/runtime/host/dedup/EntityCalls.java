@@ -13,8 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unanswered first calls of one actor, whose keys the journal commits with the actor's events.
@@ -54,6 +57,12 @@ public final class EntityCalls {
   /** The number of abandoned calls that the last {@link #prune} had to keep. */
   private int abandoned;
 
+  /**
+   * The signal for which the journal waits, because it receives a write before the reply is known.
+   */
+  private volatile CompletableFuture<Boolean> handlerReturned =
+      CompletableFuture.completedFuture(true);
+
   EntityCalls(ActorRef actor, IdempotencyStore store, BiConsumer<Duration, Runnable> timer) {
     this.actor = actor;
     this.store = store;
@@ -66,8 +75,11 @@ public final class EntityCalls {
       return;
     }
     handled.add(call);
+    if (call.commitsReply() && handlerReturned.isDone()) {
+      handlerReturned = new CompletableFuture<>();
+    }
     if (open.isEmpty()) {
-      store.attach(actor, this::takeWrites);
+      store.attach(actor, () -> handlerReturned.thenApply(done -> takeWrites()));
     }
     open.add(call);
   }
@@ -82,7 +94,13 @@ public final class EntityCalls {
   }
 
   /** Ends the attribution after a message, unless the message has caused a write. */
-  public void afterBehavior(ActorPhase phase, boolean failed) {
+  public void afterBehavior(@Nullable Behavior<?> started, ActorPhase phase, boolean failed) {
+    if (!handlerReturned.isDone()) {
+      if (started != null && phase == ActorPhase.WRITING && !failed) {
+        handled.forEach(call -> call.announceReply(started));
+      }
+      handlerReturned.complete(true);
+    }
     // After a restart, the recovery passes through the journal's mailbox behind the last write.
     writing = phase == ActorPhase.WRITING || (writing && phase != ActorPhase.IDLE);
     if (phase != ActorPhase.WRITING || failed) {
@@ -115,6 +133,7 @@ public final class EntityCalls {
 
   /** Forgets all calls, except that a write in the journal's mailbox still gets their keys. */
   public void onStopped() {
+    handlerReturned.complete(true);
     List<FirstCall> calls = snapshot();
     calls.forEach(FirstCall::forget);
     if (writing && calls.stream().anyMatch(FirstCall::isUnwritten)) {
@@ -147,7 +166,7 @@ public final class EntityCalls {
 
   /** Keeps the write of the call that is known to be applied, and cancels the other one. */
   private static Write prefer(Write first, Write second) {
-    boolean keepsFirst = first.entry().status() == Status.APPLIED;
+    boolean keepsFirst = first.entry().status() != Status.POSSIBLY_APPLIED;
     Write kept = keepsFirst ? first : second;
     Write dropped = keepsFirst ? second : first;
     return new Write(

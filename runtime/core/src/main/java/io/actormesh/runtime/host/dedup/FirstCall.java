@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.dedup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.host.actor.PendingReplies;
 import io.actormesh.runtime.host.instance.ReplyGuard;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -12,6 +13,7 @@ import io.actormesh.throttle.Limiter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +38,11 @@ final class FirstCall implements ReplyGuard {
   /** Whether the key is part of a write in flight. */
   private boolean writing;
 
-  /** The status with which the key has committed, or null if it has not. */
-  private @Nullable Status committed;
+  /** The entry that has committed with events, or null if there is none. */
+  private @Nullable KeyEntry committed;
+
+  /** The entry with the reply that the behavior will send after its write, or null. */
+  private @Nullable KeyEntry announced;
 
   private @Nullable HeldReply reply;
   private boolean storing;
@@ -57,13 +62,34 @@ final class FirstCall implements ReplyGuard {
     this.request = request;
   }
 
+  KeyEntry entry() {
+    return request.entry();
+  }
+
+  /** Returns whether the loss of the reply would park a key, so that it commits with the events. */
+  boolean commitsReply() {
+    return request.call().delivery() != null;
+  }
+
+  /** Adds the reply to the pending write, if the behavior can compute it in advance. */
+  void announceReply(Behavior<?> writing) {
+    Object message =
+        commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null;
+    KeyEntry entry = message == null ? null : new HeldReply(service, request, message).entry();
+    synchronized (this) {
+      announced = entry;
+    }
+  }
+
   boolean belongsTo(EntityCalls calls) {
     return entity.equals(calls);
   }
 
   /** Attributes the next write to this call. Returns false if the call needs no further write. */
   synchronized boolean beginHandling() {
-    handling = reply == null && committed != Status.APPLIED;
+    handling =
+        reply == null && (committed == null || committed.status() == Status.POSSIBLY_APPLIED);
+    announced = null;
     return handling;
   }
 
@@ -92,9 +118,12 @@ final class FirstCall implements ReplyGuard {
     }
     handling = false;
     writing = true;
-    KeyEntry entry = request.entry().with(status, request.entry().reply());
-    return Optional.of(
-        new Write(entry, request.retention(), success -> onWritten(status, success)));
+    KeyEntry replied = reply == null ? announced : reply.entry();
+    KeyEntry entry =
+        status == Status.APPLIED && replied != null
+            ? replied
+            : request.entry().with(status, request.entry().reply());
+    return Optional.of(new Write(entry, request.retention(), success -> onWritten(entry, success)));
   }
 
   /** Returns whether the key is neither in the database nor on its way there. */
@@ -102,15 +131,15 @@ final class FirstCall implements ReplyGuard {
     return committed == null && !writing && !storing;
   }
 
-  private void onWritten(Status status, boolean success) {
+  private void onWritten(KeyEntry entry, boolean success) {
     boolean discarded;
     synchronized (this) {
       writing = false;
       discarded = !success && reply != null;
       if (success) {
-        committed = status;
+        committed = entry;
       } else {
-        failed |= status == Status.APPLIED;
+        failed |= entry.status() != Status.POSSIBLY_APPLIED;
         reply = null;
       }
     }
@@ -139,16 +168,16 @@ final class FirstCall implements ReplyGuard {
 
   private void storeIfReady() {
     HeldReply held;
-    Status status;
+    KeyEntry written;
     synchronized (this) {
       if (reply == null || handling || writing || storing) {
         return;
       }
       storing = true;
       held = reply;
-      status = committed;
+      written = committed;
     }
-    held.storeAndSend(status, this::onStored);
+    held.storeAndSend(written, this::onStored);
   }
 
   /** Answers the repeats. {@code outcome} is null if the call has left no trace. */

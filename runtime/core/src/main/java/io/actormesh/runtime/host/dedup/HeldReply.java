@@ -1,11 +1,12 @@
 package io.actormesh.runtime.host.dedup;
 
-import static java.util.Objects.requireNonNull;
-
+import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,17 +63,14 @@ final class HeldReply {
   /**
    * Stores the reply and completes the call. The caller gets the reply even if it cannot be stored.
    *
-   * @param committed the status with which the key has committed with events, or null
+   * @param committed the entry that has committed with events, or null
    * @param onStored receives the outcome for waiting repeats before the call completes, or null if
    *     there is neither a reply nor an entry
    */
-  void storeAndSend(@Nullable Status committed, Consumer<@Nullable KeyEntry> onStored) {
-    KeyEntry outcome =
-        entry == null && committed != null
-            ? request.entry().with(committed, request.entry().reply())
-            : entry;
+  void storeAndSend(@Nullable KeyEntry committed, Consumer<@Nullable KeyEntry> onStored) {
+    KeyEntry outcome = entry == null ? committed : entry;
     var unused =
-        store(committed != null)
+        store(committed)
             .whenComplete(
                 (other, failure) -> {
                   if (failure != null) {
@@ -90,27 +88,44 @@ final class HeldReply {
   }
 
   /** Writes the entry. The result is the entry of another execution that has committed first. */
-  private CompletionStage<Optional<KeyEntry>> store(boolean hasEntry) {
+  private CompletionStage<Optional<KeyEntry>> store(@Nullable KeyEntry committed) {
     IdempotencyStore store = service.store();
-    if (entry != null && hasEntry) {
-      return store.update(entry).thenApply(updated -> Optional.empty());
+    if (entry != null && committed != null) {
+      return entry.equals(committed)
+          ? CompletableFuture.completedFuture(Optional.empty())
+          : store.update(entry).thenApply(updated -> Optional.empty());
     }
-    // A stored error would fail every redelivery of the event, even after its cause has been fixed.
-    boolean skipped =
-        entry == null || (entry.status() == Status.REJECTED && request.isForDelivery());
-    if (skipped) {
+    if (entry == null || (entry.status() == Status.REJECTED && wouldParkForever())) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    KeyEntry replied = requireNonNull(entry);
+    DeliveryTag tag = request.call().delivery();
+    KeyEntry replied = tag == null ? entry : RecordedCall.of(tag, true).addTo(entry);
     return store
         .insert(replied, request.retention())
         .thenCompose(
             inserted ->
                 inserted
-                    ? CompletableFuture.completedFuture(Optional.<Found>empty())
-                    : store.find(replied.id()))
+                    ? CompletableFuture.completedFuture(List.<Found>of())
+                    : store.find(List.of(replied.id())))
         .thenApply(
-            found -> found.map(Found::entry).filter(first -> first.owner() != replied.owner()));
+            found ->
+                found.stream()
+                    .map(Found::entry)
+                    .filter(first -> first.owner() != replied.owner())
+                    .findAny());
+  }
+
+  /** Returns whether an earlier release delivers the event, which never discards a rejection. */
+  private boolean wouldParkForever() {
+    DeliveryTag tag = request.call().delivery();
+    return tag == null
+        ? IdempotencyKeys.isForDelivery(request.key())
+        : tag.attempt().failures() < 0;
+  }
+
+  /** Returns the entry with the encoded reply, or null if the reply cannot be encoded. */
+  @Nullable KeyEntry entry() {
+    return entry;
   }
 
   private void send() {

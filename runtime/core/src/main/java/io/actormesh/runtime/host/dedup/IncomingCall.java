@@ -3,15 +3,13 @@ package io.actormesh.runtime.host.dedup;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.host.dedup.KeyLookup.Match;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.runtime.state.IdempotencyStore;
-import io.actormesh.runtime.state.IdempotencyStore.Found;
-import io.actormesh.runtime.state.IdempotencyStore.KeyId;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
 import io.actormesh.throttle.Limiter;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class IncomingCall {
 
   private final Deduplication service;
-  private final KeyedRequest request;
+  private final KeyedRequest original;
+  private KeyedRequest request;
+  private @Nullable KeyLookup entries;
 
   /** The lookup, which has completed whenever the entity's thread reads it, or null. */
-  private @Nullable CompletableFuture<Optional<Found>> lookup;
+  private @Nullable CompletableFuture<Match> lookup;
 
   IncomingCall(Deduplication service, KeyedRequest request) {
     this.service = service;
+    this.original = request;
     this.request = request;
   }
 
@@ -43,14 +44,11 @@ public final class IncomingCall {
    * if the call has to be looked up or run.
    */
   public boolean answerIfRepeat() {
-    FirstCall first = service.inProgress().get(request.entry().id());
-    if (first != null && first.join(request)) {
-      renew();
-      return true;
+    if (lookup == null) {
+      return IdempotencyKeys.isForCall(request.key()) && joinFirstCall();
     }
-    Optional<Found> found;
     try {
-      found = lookup == null ? Optional.empty() : lookup.getNow(Optional.empty());
+      return answer(requireNonNull(lookup.getNow(null)));
     } catch (CompletionException e) {
       service.warn("look up an idempotency key", requireNonNull(e.getCause()));
       request.fail(
@@ -59,16 +57,37 @@ public final class IncomingCall {
           "the idempotency key could not be looked up; see the serving node's log for details");
       return true;
     }
-    if (found.isPresent()) {
-      renew();
-      request.answerFrom(found.get().entry());
+  }
+
+  private boolean answer(Match match) {
+    request = match.request();
+    if (match.conflict() != null) {
+      request.fail(Result.KEY_REUSED, RefusalReason.IDEMPOTENCY_KEY_REUSED, match.conflict());
+      return true;
     }
-    return found.isPresent();
+    if (match.first() == null) {
+      return joinFirstCall();
+    }
+    renew(match.first());
+    if (!requireNonNull(entries).wasInProgress(request.entry().id())) {
+      request.answerFrom(match.first());
+      return true;
+    }
+    // If the first call has ended since the lookup, only the database shows its outcome.
+    lookup = null;
+    return joinFirstCall();
+  }
+
+  private boolean joinFirstCall() {
+    FirstCall first = service.inProgress().get(request.entry().id());
+    return first != null && first.join(request);
   }
 
   /** Keeps the key of a consumer's call for as long as its event is redelivered. */
-  private void renew() {
-    if (request.isForDelivery()) {
+  private void renew(KeyEntry first) {
+    RecordedCall recorded = RecordedCall.in(first);
+    if (IdempotencyKeys.isForDelivery(request.key())
+        || (recorded != null && recorded.belongsTo(request.call().delivery()))) {
       var unused =
           service
               .store()
@@ -94,18 +113,8 @@ public final class IncomingCall {
 
   /** Starts the lookup, and runs {@code onCompleted} on any thread when it has ended. */
   public void lookUp(Runnable onCompleted) {
-    IdempotencyStore store = service.store();
-    KeyId id = request.entry().id();
-    boolean expires = !IdempotencyKeys.isSupplied(request.key());
-    lookup =
-        store
-            .find(id)
-            .thenCompose(
-                found ->
-                    expires && found.filter(Found::expired).isPresent()
-                        ? store.deleteIfExpired(id).thenApply(deleted -> Optional.<Found>empty())
-                        : CompletableFuture.completedFuture(found))
-            .toCompletableFuture();
+    entries = new KeyLookup(service, original);
+    lookup = entries.run().toCompletableFuture();
     var unused = lookup.whenComplete((found, failure) -> onCompleted.run());
   }
 

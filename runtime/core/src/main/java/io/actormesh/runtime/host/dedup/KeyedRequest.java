@@ -5,10 +5,12 @@ import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Result;
 import io.actormesh.throttle.Limiter;
 import java.time.Duration;
+import org.apache.pekko.util.ByteString;
 
 /**
  * A call with an idempotency key.
@@ -22,13 +24,40 @@ record KeyedRequest(
     KeyEntry entry,
     Duration retention) {
 
-  boolean isForDelivery() {
-    return IdempotencyKeys.isForDelivery(key);
+  /** Returns the ID of another key of the same operation and entity. */
+  KeyId idOf(String scope, String otherKey) {
+    return operation.id(entry.id().persistenceId(), scope, otherKey);
+  }
+
+  /** Returns the ID to use if another identity has the same key; see {@link KeyOwners}. */
+  KeyId privateId() {
+    return IdempotencyKeys.isSupplied(key) || !KeyOwners.scope(call.context()).isEmpty()
+        ? entry.id()
+        : idOf(KeyOwners.privateScope(call), key);
+  }
+
+  boolean sharesIdentityWith(KeyEntry stored) {
+    return KeyOwners.mayBeSame(stored, entry);
+  }
+
+  /** Returns a copy whose entry has the given ID. */
+  KeyedRequest at(KeyId id) {
+    return new KeyedRequest(
+        call,
+        operation,
+        key,
+        new KeyEntry(id, entry.owner(), entry.fingerprint(), entry.status(), entry.reply()),
+        retention);
   }
 
   /** Fails the call if the first call had a different message. Returns whether it was failed. */
   boolean rejectIfDifferent(KeyEntry first) {
-    if (first.fingerprint().isEmpty() || first.fingerprint().equals(entry.fingerprint())) {
+    ByteString hash = first.fingerprint().take(RecordedCall.HASH_BYTES);
+    RecordedCall recorded = RecordedCall.in(first);
+    if (IdempotencyKeys.isSupplied(key)
+        || hash.isEmpty()
+        || hash.equals(entry.fingerprint().take(RecordedCall.HASH_BYTES))
+        || (recorded != null && recorded.belongsTo(call.delivery()))) {
       return false;
     }
     fail(
@@ -47,11 +76,18 @@ record KeyedRequest(
     Object reply = operation.reply(first);
     if (reply != null) {
       operation.counters().record(Result.REPLAYED);
-      call.complete(reply);
+      call.replay(reply);
+    } else if (first.isErased()) {
+      fail(
+          Result.REPLY_LOST,
+          RefusalReason.REPLY_LOST,
+          "the first call with this idempotency key succeeded, but its entity has been erased"
+              + " together with the reply; it was not run again");
     } else if (first.status() == Status.POSSIBLY_APPLIED) {
       failInUse(
           "the entity persisted events while the first call with this idempotency key was"
-              + " unanswered, so that call may have taken effect; it was not run again");
+              + " unanswered, so that call may have taken effect; it was not run again. If the"
+              + " entity's events show that it has not, run 'meshctl entities release-keys'");
     } else if (first.status() == Status.REJECTED) {
       // REPLY_LOST would report a rejected call as one that took effect.
       failInUse(

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.throttle.queue.QueuedWork;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
@@ -127,6 +128,11 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Returns the idempotency key, or null if the call has none. */
   public @Nullable String idempotencyKey() {
     return inbound.idempotencyKey();
+  }
+
+  /** Returns the place of the call in the delivery of an event, or null if it has none. */
+  public @Nullable DeliveryTag delivery() {
+    return inbound.delivery();
   }
 
   /** Returns the maximum size of the encoded reply. */

@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.OperationBinding;
+import io.actormesh.runtime.host.reply.RelayedFailures;
 import io.actormesh.runtime.host.reply.ReplyRef;
 import io.actormesh.runtime.host.reply.ReplySender.SendResult;
 import io.actormesh.runtime.host.reply.StreamReplies;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.Limiter;
@@ -337,9 +340,18 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
 
   /** Handles a message sent to the reply reference. */
   public void reply(Object message) {
-    if (guard == null || !guard.onReply(message)) {
+    Refusal relayed = RelayedFailures.toRefusal(message, inbound.delivery() != null);
+    if (relayed != null) {
+      fail(relayed, Limiter.Outcome.IGNORED);
+    } else if (guard == null || !guard.onReply(message)) {
       complete(message);
     }
+  }
+
+  /** Completes the call with the reply of an earlier call that had the same idempotency key. */
+  public void replay(Object message) {
+    inbound.markReplayed();
+    complete(message);
   }
 
   /** Completes the call with the first reply. Later replies are counted and discarded. */
@@ -426,7 +438,9 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
   }
 
   /** Creates the context in which this call runs. Calls made on its behalf inherit the context. */
-  CallContext newContext(String service, long deadlineNanos) {
+  CallContext newContext(String service, boolean keyed, long deadlineNanos) {
+    // An entity's calls depend on its state, so a redelivery does not reproduce them.
+    DeliveryTag delivery = keyed ? null : inbound.delivery();
     return new CallContext(
         service,
         binding.name(),
@@ -436,7 +450,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
         inbound.attempt(),
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
-        inbound.baggage());
+        inbound.baggage(),
+        delivery == null ? null : DeliveryScope.within(delivery));
   }
 
   /**

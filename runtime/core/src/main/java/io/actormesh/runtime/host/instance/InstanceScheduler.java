@@ -160,7 +160,7 @@ public final class InstanceScheduler<C> {
         call.oneWay()
             ? now + service.policy().operation(call.operation()).deadline().toNanos()
             : call.deadlineNanos();
-    return call.newContext(service.name(), deadline);
+    return call.newContext(service.name(), service.keyed(), deadline);
   }
 
   /**

@@ -121,6 +121,7 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
 
   @Override
   protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+    super.afterBehavior(started, failed);
     if (started != null && phase() != ActorPhase.IDLE && phase() != ActorPhase.WRITING) {
       persistenceId =
           PersistenceSetup.of(started)
@@ -129,12 +130,13 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
               .orElse(null);
     }
     if (calls != null) {
-      calls.afterBehavior(phase(), failed);
+      calls.afterBehavior(started, phase(), failed);
     }
   }
 
   @Override
   protected void onStopped() {
+    super.onStopped();
     if (calls != null) {
       calls.onStopped();
     }

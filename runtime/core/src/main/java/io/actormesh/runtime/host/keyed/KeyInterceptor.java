@@ -2,13 +2,17 @@ package io.actormesh.runtime.host.keyed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.host.actor.ActorPhase;
+import io.actormesh.runtime.host.actor.ReplyRefs;
 import io.actormesh.runtime.host.actor.ServiceInterceptor;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.reply.ReplyRef;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter;
 import java.util.ArrayDeque;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -30,6 +34,9 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   private @Nullable ArrayDeque<Delivery<C>> deferred;
 
   private @Nullable RuntimeException startFailure;
+
+  /** The attribution of writes, or null unless the behavior is persistent and has recovered. */
+  private @Nullable WriteAttribution writes;
 
   KeyInterceptor(Instance<C> instance, String key) {
     super(instance);
@@ -81,10 +88,47 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** Passes a call that is still waiting for a reply to the behavior. */
   Behavior<C> start(Delivery<C> delivery, TypedActorContext<?> context, ReceiveTarget<C> target) {
     delivery.markStarted();
+    if (writes != null) {
+      writes.begin(context, delivery.call().context());
+    }
     try {
       return run(delivery.call(), delivery.message(), context, target);
     } finally {
       delivery.onHandlerReturned();
+    }
+  }
+
+  @Override
+  protected Behavior<C> receiveOther(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    if (writes != null && phase() == ActorPhase.IDLE) {
+      Set<ReplyRef> calls = ReplyRefs.in(message);
+      writes.begin(context, calls.size() == 1 ? calls.iterator().next().context() : null);
+    }
+    return super.receiveOther(context, message, target);
+  }
+
+  @Override
+  protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+    if (phase() == ActorPhase.WRITING) {
+      return;
+    }
+    if (writes != null) {
+      writes.end();
+    }
+    if (phase() != ActorPhase.IDLE) {
+      writes = null;
+    } else if (started != null && writes == null) {
+      writes = new WriteAttribution(started);
+    } else if (started != null && writes != null) {
+      writes.onIdle(started);
+    }
+  }
+
+  @Override
+  protected void onStopped() {
+    if (writes != null) {
+      writes.end();
     }
   }
 

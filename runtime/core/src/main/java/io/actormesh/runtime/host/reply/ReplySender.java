@@ -179,8 +179,9 @@ public final class ReplySender {
 
   /** Returns the text that the caller receives for a {@code StatusReply.error}. */
   public static String errorText(Throwable error) {
-    String text = error.getMessage();
-    return text == null ? error.getClass().getName() : text;
+    Throwable cause = RelayedFailures.unwrap(error);
+    String text = cause.getMessage();
+    return text == null ? cause.getClass().getName() : text;
   }
 
   private static @Nullable Class<?> rawClass(Type type) {

@@ -77,6 +77,9 @@ public final class StoreFailures {
     if (sqlState.startsWith("23")) {
       return "another actor of this key has stored events, or stored events are missing";
     }
+    if (sqlState.equals("55P03")) {
+      return "an earlier write of this key has not ended in the database";
+    }
     if (sqlState.startsWith("22")) {
       return "the database rejected a value";
     }

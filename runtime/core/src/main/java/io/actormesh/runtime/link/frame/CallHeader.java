@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.OperationKey;
+import io.actormesh.runtime.replay.DeliveryTag;
 import org.jspecify.annotations.Nullable;
 
 /** The decoded header of a call. */
@@ -21,4 +22,5 @@ public record CallHeader(
     int client,
     Baggage baggage,
     @Nullable String entityKey,
-    @Nullable String idempotencyKey) {}
+    @Nullable String idempotencyKey,
+    @Nullable DeliveryTag delivery) {}

@@ -73,6 +73,9 @@ public final class FrameType {
   /** Carries the idempotency key of the next CALL frame. Always optional. */
   public static final int IDEMPOTENCY_KEY = 18;
 
+  /** Carries the place of the next CALL frame in the delivery of an event. Always optional. */
+  public static final int DELIVERY = 19;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
@@ -101,6 +104,9 @@ public final class FrameType {
 
   /** A flag of REPLY frames, set if the payload is the text of an application error. */
   public static final int ERROR = 0x04;
+
+  /** A flag of REPLY frames, set if the reply is that of an earlier call with the same key. */
+  public static final int REPLAYED = 0x02;
 
   /**
    * A flag of CALL frames, set if the identity on whose behalf the call is made precedes the

@@ -58,4 +58,15 @@ public interface ViewStore {
 
   /** Returns the highest sequence number of an entity in the journal, or 0 if it has no events. */
   long lastSequenceNumber(String persistenceId);
+
+  /** The state of an entity after the event with the given sequence number. */
+  record Snapshot(long sequenceNumber, Object state) {}
+
+  /**
+   * Returns the snapshot that replaces an entity's events up to a sequence number. The result is
+   * empty if there is none but the first event still exists, because an operator has skipped it.
+   *
+   * @throws IllegalStateException if the events were deleted without a snapshot
+   */
+  Optional<Snapshot> snapshotFor(String persistenceId, long upTo);
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param rowSchema the canonical schema text of the row type, including its nested types
  * @param columns the columns for the components of the row type
  * @param indexes the columns of each index
+ * @param fromSnapshots whether the row of a key without its first events starts from a snapshot
  */
 public record ViewTable(
     String view,
@@ -20,7 +21,8 @@ public record ViewTable(
     String service,
     String rowSchema,
     List<Column> columns,
-    List<List<Column>> indexes) {
+    List<List<Column>> indexes,
+    boolean fromSnapshots) {
 
   /** The prefix of the names of the consumers that maintain views. */
   public static final String CONSUMER_PREFIX = "view:";
@@ -87,6 +89,7 @@ public record ViewTable(
         + service
         + ", row "
         + rowSchema
+        + (fromSnapshots ? ", from snapshots" : "")
         + indexes.stream()
             .map(index -> index.stream().map(Column::field).collect(Collectors.joining(", ")))
             .sorted()

@@ -71,7 +71,7 @@ final class PendingModel {
   List<StoredEvent> range(String key, long first, long last) {
     String writer = stream(key).writer();
     return LongStream.rangeClosed(first, last)
-        .mapToObj(n -> new StoredEvent(key, n, writer, Instant.EPOCH, "", eventSize, () -> n))
+        .mapToObj(n -> new StoredEvent(key, n, writer, Instant.EPOCH, "", eventSize, () -> n, null))
         .toList();
   }
 

@@ -75,7 +75,11 @@ final class OpenApiHeaders {
       route
           .operation()
           .idempotencyKeyRetention()
-          .ifPresent(retention -> parameters.add(idempotencyKey(retention)));
+          .ifPresent(
+              retention ->
+                  parameters.add(
+                      idempotencyKey(retention)
+                          .put("required", route.operation().requiresIdempotencyKey())));
     }
   }
 
@@ -91,7 +95,7 @@ final class OpenApiHeaders {
                     + " seconds, a request with the same key receives the first response instead of"
                     + " running again.");
     parameter.set("schema", stringSchema("^[!-~]([ -~]{0,253}[!-~])?$"));
-    return parameter.put("required", false);
+    return parameter;
   }
 
   /** Returns the shared definitions of the response headers, for {@code components/headers}. */

@@ -24,7 +24,11 @@ import org.apache.pekko.actor.typed.Behavior;
  * @param eventTypes the stored types, or an empty list if an event adapter may produce other types
  */
 record ConsumedService(
-    EventSource source, LocalSource local, ConsumerStore store, List<Class<?>> eventTypes) {
+    EventSource source,
+    LocalSource local,
+    ConsumerStore store,
+    List<Class<?>> eventTypes,
+    boolean deletesEvents) {
   static final Set<String> MESH_JOURNALS = Set.of("", "jdbc-journal");
   private static final String JOURNAL_ADAPTERS = "jdbc-journal.event-adapters";
 
@@ -56,7 +60,8 @@ record ConsumedService(
                   new EventSource(service, sample.prefix(), ownership.partitions().partitions()),
                   new LocalSource(() -> held(ownership), ownership::serves, decoder::decode),
                   database.consumers(),
-                  adapted ? List.of() : hosting.keyed().orElseThrow().stored());
+                  adapted ? List.of() : hosting.keyed().orElseThrow().stored(),
+                  sample.setups().get(0).deletesEvents());
             });
   }
 

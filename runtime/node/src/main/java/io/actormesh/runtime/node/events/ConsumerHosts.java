@@ -14,9 +14,24 @@ import java.util.stream.Stream;
  */
 record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
 
+  /** The label of a host that supports pauses. */
+  private static final String PAUSES = "actormesh.consumers.pausable";
+
   static Map<String, String> labels(Stream<String> consumers) {
     String names = consumers.sorted().collect(Collectors.joining(","));
-    return Map.of(Consumers.LABEL, names);
+    return names.isEmpty()
+        ? Map.of(Consumers.LABEL, names)
+        : Map.of(Consumers.LABEL, names, PAUSES, "true");
+  }
+
+  /** Returns the hosts that run consumers with a release that does not support pauses. */
+  static List<String> outdated(RegistrySnapshot registry, String service) {
+    return names(
+        registry.instances(service).stream()
+            .filter(
+                host ->
+                    !host.instance().labels().getOrDefault(Consumers.LABEL, "").isEmpty()
+                        && !host.instance().labels().containsKey(PAUSES)));
   }
 
   static ConsumerHosts of(RegistrySnapshot registry, String service, String consumer) {

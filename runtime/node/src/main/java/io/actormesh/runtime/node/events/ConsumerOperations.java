@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node.events;
 
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.state.ConsumerBacklog;
@@ -41,7 +42,8 @@ record ConsumerOperations(
         backlog.oldest().orElse(null),
         backlog.failingKeys(),
         hosts.runningOn(),
-        hosts.missingOn());
+        hosts.missingOn(),
+        store().paused().contains(consumer.id()));
   }
 
   /**
@@ -95,6 +97,37 @@ record ConsumerOperations(
             .flatMap(PendingKey::failure)
             .isPresent();
     return parked && store().skip(consumer, key, sequenceNumber) > 0;
+  }
+
+  int change(String name, ConsumerChange change, String key, long sequenceNumber) {
+    RegisteredConsumer consumer = require(name);
+    List<String> outdated = ConsumerHosts.outdated(registry.get(), consumer.source().service());
+    if (change != ConsumerChange.RESUME && !outdated.isEmpty()) {
+      throw new IllegalArgumentException(
+          "The nodes "
+              + outdated
+              + " run a release that would ignore this change. Update them first");
+    }
+    return switch (change) {
+      case PAUSE, RESUME -> {
+        store().setPaused(consumer, change == ConsumerChange.PAUSE);
+        yield 0;
+      }
+      case REEVALUATE -> store().reevaluate(consumer, key) ? 1 : 0;
+      case REDELIVER -> redeliver(consumer, key, sequenceNumber);
+    };
+  }
+
+  private int redeliver(RegisteredConsumer consumer, String key, long from) {
+    // A running delivery could overtake the added events, or acknowledge them.
+    if (!consumer.active() || !store().paused().contains(consumer.id())) {
+      throw new IllegalArgumentException(
+          "A redelivery requires a paused consumer whose registration is complete. First run"
+              + " 'meshctl consumers pause "
+              + consumer.name()
+              + "'");
+    }
+    return (int) Math.min(Integer.MAX_VALUE, store().redeliver(consumer, key, from));
   }
 
   void remove(String name) {

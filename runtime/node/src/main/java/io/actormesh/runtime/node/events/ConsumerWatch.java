@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,11 @@ import org.slf4j.LoggerFactory;
 final class ConsumerWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerWatch.class);
 
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final Duration INTERVAL_WITHOUT_CONSUMERS = Duration.ofMinutes(1);
+  static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** Without consumers, only every twelfth check queries the database. */
+  private static final int CHECKS_WITHOUT_CONSUMERS = 12;
+
   private static final Duration CLEAN_UP_PAUSE = Duration.ofSeconds(1);
 
   private final Map<String, LocalConsumer> local;
@@ -36,6 +40,7 @@ final class ConsumerWatch {
   private volatile @Nullable String storeProblem;
   private volatile boolean anyRegistered;
   private volatile boolean stopped;
+  private int skipped;
 
   /**
    * Creates a watch without querying the database.
@@ -66,6 +71,10 @@ final class ConsumerWatch {
     if (stopped) {
       return;
     }
+    if (local.isEmpty() && !anyRegistered && skipped++ % CHECKS_WITHOUT_CONSUMERS != 0) {
+      timer.accept(INTERVAL, () -> run(store));
+      return;
+    }
     Duration next = INTERVAL;
     try {
       next = check(store);
@@ -94,11 +103,10 @@ final class ConsumerWatch {
         (consumer, before) ->
             consumer.follow(
                 before, all.stream().filter(it -> it.name().equals(before.name())).findAny()));
+    Set<Integer> paused = known.isEmpty() ? Set.of() : store.paused();
+    known.forEach((consumer, before) -> consumer.setPaused(paused.contains(before.id())));
     logMissing(all);
-    if (store.cleanUp()) {
-      return CLEAN_UP_PAUSE;
-    }
-    return all.isEmpty() && local.isEmpty() ? INTERVAL_WITHOUT_CONSUMERS : INTERVAL;
+    return store.cleanUp() ? CLEAN_UP_PAUSE : INTERVAL;
   }
 
   /**

@@ -1,12 +1,15 @@
 package io.actormesh.runtime.node.events;
 
-import io.actormesh.runtime.client.IdempotencyScope;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.entity.SelfErasure;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.node.EventHandler;
 import io.actormesh.runtime.node.NodeClients;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.HandlerOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -36,37 +39,29 @@ public final class HandlerProcessor<E> implements EventProcessor {
 
   @Override
   public CompletionStage<?> process(EventBatch batch) {
-    CompletionStage<?> all = batch.events().isEmpty() ? DONE : handle(batch, 0);
+    SelfErasure erasure = new SelfErasure(consumer.settings().service(), batch.key());
+    CompletionStage<?> all = batch.events().isEmpty() ? DONE : handle(batch, 0, erasure);
     for (int i = 1; i < batch.events().size(); i++) {
       int index = i;
       // The previous stage may complete on an event loop, where a handler must not run.
-      all = all.thenComposeAsync(previous -> handle(batch, index), batch.executor());
+      all = all.thenComposeAsync(previous -> handle(batch, index, erasure), batch.executor());
     }
-    return all;
+    return all.thenCompose(handled -> erasure.runIfRequested(batch.consumer(), batch.last()));
   }
 
-  private CompletionStage<?> handle(EventBatch batch, int index) {
+  private CompletionStage<?> handle(EventBatch batch, int index, SelfErasure erasure) {
     Event<Object> event = batch.events().get(index);
     if (!consumer.type().isInstance(event.value())) {
       return DONE;
     }
     String service = consumer.settings().service();
-    IdempotencyScope scope = IdempotencyScope.of(service, batch.deliveryId(index));
-    try {
-      CompletionStage<?> handled =
-          handler.handle(
-              new Event<>(
-                  event.key(),
-                  event.sequenceNumber(),
-                  event.timestamp(),
-                  consumer.type().cast(event.value())),
-              clients.forDelivery(batch.context(), scope));
-      return handled != null
-          ? handled
-          : CompletableFuture.failedFuture(
-              new IllegalStateException("The handler returned null (expected: a CompletionStage)"));
-    } catch (Exception e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    CallContext context =
+        DeliveryScope.of(batch.attempt(), service, batch.deliveryId(index))
+            .bind(batch.context(), service);
+    return HandlerOutcome.of(
+        context,
+        () ->
+            handler.handle(
+                event.as(consumer.type()), clients.forDelivery(context, erasure::intercept)));
   }
 }

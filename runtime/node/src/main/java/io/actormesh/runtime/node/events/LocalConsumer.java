@@ -5,10 +5,12 @@ import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.delivery.DeliveryEngine;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.events.delivery.LocalSource;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +38,7 @@ final class LocalConsumer {
   private volatile @Nullable DeliveryEngine engine;
   private volatile @Nullable String problem;
   private volatile boolean stopped;
+  private volatile boolean paused;
 
   LocalConsumer(
       ConsumerSettings settings,
@@ -64,6 +67,9 @@ final class LocalConsumer {
    */
   void start(ConsumedService source) {
     service = source;
+    if (source.deletesEvents()) {
+      processor.onSourceDeletesEvents();
+    }
     register(source);
   }
 
@@ -83,6 +89,7 @@ final class LocalConsumer {
                       settings.derivedTable()));
       problem = null;
       if (consumer.active()) {
+        paused = source.store().paused().contains(consumer.id());
         run(source, consumer);
       } else {
         registerLater(source, STEP_INTERVAL);
@@ -131,7 +138,12 @@ final class LocalConsumer {
     }
     DeliveryEngine started =
         new DeliveryEngine(
-            settings, consumer, processor, source.store(), source.local(), environment);
+            settings,
+            consumer,
+            processor,
+            source.store(),
+            unlessPaused(source.local()),
+            environment);
     started.start();
     engine = started;
   }
@@ -169,6 +181,20 @@ final class LocalConsumer {
       engine = null;
       registerLater(source, STEP_INTERVAL);
     }
+  }
+
+  void setPaused(boolean value) {
+    paused = value;
+  }
+
+  /**
+   * Returns a source without partitions during a pause, so that its events stay in the database.
+   */
+  private LocalSource unlessPaused(LocalSource source) {
+    return new LocalSource(
+        () -> paused ? new BitSet() : source.held().get(),
+        key -> !paused && source.serves().test(key),
+        source.decoder());
   }
 
   Optional<String> warning() {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node.events;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.actormesh.membership.Registry;
+import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.ConsumerStats;
 import io.actormesh.runtime.events.ConsumerStatus;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -269,5 +271,17 @@ public final class NodeConsumers implements Consumers {
   @Override
   public CompletionStage<Boolean> skip(String name, String key, long sequenceNumber) {
     return supplyAsync(() -> operations.skip(name, key, sequenceNumber), blocking);
+  }
+
+  @Override
+  public CompletionStage<Integer> change(
+      String consumer, ConsumerChange change, String key, long sequenceNumber) {
+    // The other nodes learn of a pause from their next check.
+    long delayMillis =
+        change == ConsumerChange.PAUSE ? ConsumerWatch.INTERVAL.plusSeconds(1).toMillis() : 0;
+    return supplyAsync(() -> operations.change(consumer, change, key, sequenceNumber), blocking)
+        .thenApplyAsync(
+            count -> count,
+            CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, blocking));
   }
 }

@@ -66,7 +66,7 @@ public final class NodeTopics {
   private Hosting<?> hosting(Subscriber<?, ?> subscriber) {
     return new Hosting<>(
         subscriber.relayContract(),
-        Placement.everywhere(),
+        RelayLabels.placement(subscriber.subscription().settings()),
         Optional.empty(),
         (clients, key) -> subscriber.relay(requireNonNull(environment).clients()));
   }

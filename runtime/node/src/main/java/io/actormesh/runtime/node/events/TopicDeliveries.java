@@ -30,6 +30,8 @@ final class TopicDeliveries {
   /** The contracts by subscription. They are reused, because the node caches a client for each. */
   private final Map<String, ServiceContract<RelayProtocol.Command>> contracts = new HashMap<>();
 
+  private final Map<String, ConsumerSettings> applied = new HashMap<>();
+
   TopicDeliveries(String topic, TopicEnvironment node) {
     this.topic = topic;
     this.node = node;
@@ -42,7 +44,8 @@ final class TopicDeliveries {
             .filter(service -> RelayProtocol.isSubscriptionName(service, topic))
             .collect(Collectors.toSet());
     for (String name : List.copyOf(running.keySet())) {
-      if (!relays.contains(name)) {
+      if (!relays.contains(name) || !settings(registry, name).equals(applied.get(name))) {
+        applied.remove(name);
         running.remove(name);
         stopping.put(name, node.consumers().stop(name).toCompletableFuture());
       }
@@ -61,18 +64,23 @@ final class TopicDeliveries {
     }
     for (RegisteredConsumer consumer : store.consumers()) {
       if (consumer.source().service().equals(topic) && waiting.contains(consumer.name())) {
-        start(consumer.name());
+        start(settings(registry, consumer.name()));
       }
     }
   }
 
-  private void start(String name) {
+  private ConsumerSettings settings(RegistrySnapshot registry, String name) {
+    return RelayLabels.settings(name, topic, registry.instances(name));
+  }
+
+  private void start(ConsumerSettings settings) {
+    String name = settings.name();
+    applied.put(name, settings);
     RelayCalls processor =
         new RelayCalls(
-            node.clients().clients(), contracts.computeIfAbsent(name, RelayProtocol::contract));
-    // The subscription is already registered, so the starting point has no effect.
-    ConsumerSettings settings =
-        ConsumerSettings.builtIn(name, topic, false).withTimeout(RelayProtocol.TIMEOUT);
+            node.clients().clients(),
+            contracts.computeIfAbsent(name, RelayProtocol::contract),
+            settings.timeout());
     CompletableFuture<?> added = node.consumers().add(settings, processor).toCompletableFuture();
     running.put(name, added);
   }

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +53,7 @@ public final class StateHealth {
   private volatile @Nullable String problem;
   private volatile boolean hasSucceeded;
   private volatile Map<String, Long> overdue = Map.of();
-  private volatile List<String> sharedDatabaseWarnings = List.of();
+  private volatile List<String> databaseWarnings = List.of();
   private int checkCount;
 
   StateHealth(
@@ -90,9 +91,12 @@ public final class StateHealth {
     }
     try {
       target.check();
-      if (checkCount % CHECKS_PER_REMINDER_CHECK == 0) {
+      // The first checks are all complete, because the features start after the database is open.
+      if (checkCount < CHECKS_PER_REMINDER_CHECK || checkCount % CHECKS_PER_REMINDER_CHECK == 0) {
         overdue = reminders.countOverdue();
-        updateSharedDatabaseWarnings(reminders.sharedDatabaseWarnings());
+        updateDatabaseWarnings(
+            Stream.concat(reminders.sharedDatabaseWarnings().stream(), target.warnings().stream())
+                .toList());
       }
       checkCount++;
       if (problem != null) {
@@ -109,11 +113,11 @@ public final class StateHealth {
     threads.timer().accept(INTERVAL, () -> threads.blocking().execute(() -> check(target)));
   }
 
-  private void updateSharedDatabaseWarnings(List<String> latest) {
-    if (!latest.equals(sharedDatabaseWarnings)) {
+  private void updateDatabaseWarnings(List<String> latest) {
+    if (!latest.equals(databaseWarnings)) {
       latest.forEach(LOG::warn);
     }
-    sharedDatabaseWarnings = latest;
+    databaseWarnings = latest;
   }
 
   /** Returns the reason why the node is not ready, if no database check has succeeded yet. */
@@ -122,7 +126,7 @@ public final class StateHealth {
   }
 
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(sharedDatabaseWarnings);
+    List<String> warnings = new ArrayList<>(databaseWarnings);
     Optional.ofNullable(problem).ifPresent(warnings::add);
     for (PersistenceStats.Snapshot stats : services.get()) {
       String suffix = " of " + stats.service() + " in the last minute";

@@ -1,0 +1,64 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.router.Endpoint;
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.replay.CallContent;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.MessageFingerprint;
+import io.actormesh.runtime.replay.ScopedCall;
+import java.time.InstantSource;
+import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The membership of a call in the delivery of an event.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public record DeliveryCall(DeliveryScope scope, ScopedCall scoped) {
+
+  /** Adds a call to a scope. */
+  static DeliveryCall join(
+      DeliveryScope scope,
+      Call<?> call,
+      MessageFingerprint type,
+      DeliveryStep step,
+      @Nullable String key) {
+    boolean deduplicated = call.target.operation().deduplicated();
+    CallContent content =
+        CallContent.of(
+            Objects.requireNonNullElse(step.type(), type),
+            step.content() == null ? call.message : step.content(),
+            scope.id(),
+            InstantSource.system().millis());
+    ScopedCall scoped =
+        new ScopedCall(
+            call.target.path(),
+            deduplicated,
+            step.name(),
+            key,
+            content,
+            field ->
+                String.valueOf(
+                    field.isEmpty() || field.equals(HeldPartitions.NO_FIELD)
+                        ? call.entityKey
+                        : call.argument(field)));
+    scope.add(scoped);
+    return new DeliveryCall(scope, scoped);
+  }
+
+  /** Identifies the call. Returns whether it may be sent, and fails it otherwise. */
+  public boolean admit(Call<?> call, Endpoint endpoint) {
+    String partitions = endpoint.info().labels().getOrDefault(HeldPartitions.LABEL, "");
+    String problem =
+        scope.identify(scoped, partitions.substring(0, Math.max(0, partitions.indexOf(';'))));
+    if (problem != null) {
+      call.fail(FailureCode.IDEMPOTENCY_KEY_REUSED, Started.NO, problem, null);
+    }
+    return problem == null;
+  }
+}

@@ -1,0 +1,36 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.MessageFingerprint;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identity that a client gives its calls within a delivery.
+ *
+ * @param name the step name, or null
+ * @param type the fingerprint of {@code content}, or null to compare the call's own message
+ * @param content the value that stands for a message with an encoded payload
+ * @hidden
+ */
+@ApiStatus.Internal
+public record DeliveryStep(
+    @Nullable String name, @Nullable MessageFingerprint type, @Nullable Object content) {
+  static final DeliveryStep UNNAMED = new DeliveryStep(null, null, null);
+
+  /** Returns a client whose calls have this identity. */
+  public <C> ServiceClient<C> applyTo(ServiceClient<C> client) {
+    return client instanceof RoutedClient<C> routed
+        ? routed.with(routed.defaults().withStep(this))
+        : client;
+  }
+
+  /** Returns the delivery to which a call on this thread would belong, or null. */
+  public static @Nullable DeliveryScope scopeOf(ServiceClient<?> client) {
+    CallContext parent =
+        client instanceof RoutedClient<?> routed ? routed.defaults().context() : null;
+    return DeliveryScope.forCallFrom(parent == null ? AmbientContext.current() : parent);
+  }
+}

@@ -1,0 +1,46 @@
+package io.actormesh.runtime.replay;
+
+import java.util.HexFormat;
+
+/**
+ * One attempt to deliver an event. The stored error of a failed attempt names the call that caused
+ * it, which tells the next attempt whose rejection to evaluate again.
+ *
+ * @param token a random number that distinguishes this attempt from all others
+ * @param failures the number of recorded failures, or -1 if it is unknown
+ * @param lastError the error of the last recorded failure, or an empty string
+ * @param forced whether an operator has requested that the last call be evaluated again
+ * @param legacy whether the event was written by a release that records no origin
+ */
+public record DeliveryAttempt(
+    long token, int failures, String lastError, boolean forced, boolean legacy) {
+
+  /** An attempt by a topic host of an earlier release. */
+  public static final DeliveryAttempt UNKNOWN = new DeliveryAttempt(0, -1, "", false, true);
+
+  private static final int MAX_COMPARED_CHARS = 100;
+
+  static String causedBy(int call) {
+    return " [caused by call " + HexFormat.of().toHexDigits(call) + "]";
+  }
+
+  static String after(int call) {
+    return " [after call " + HexFormat.of().toHexDigits(call) + "]";
+  }
+
+  /**
+   * Returns whether a rejection has failed the last attempt.
+   *
+   * @param call the handler's call that received the rejection, directly or through other services
+   * @param text the text that the error must contain. It distinguishes the rejection from those
+   *     from which an intermediate service has recovered
+   */
+  public boolean failedBecauseOf(int call, String text) {
+    if (forced) {
+      return lastError.contains(causedBy(call)) || lastError.contains(after(call));
+    }
+    String start = text.substring(0, Math.min(text.length(), MAX_COMPARED_CHARS));
+    return lastError.contains(causedBy(call))
+        && lastError.contains(start.replaceAll("\\p{Cc}", " "));
+  }
+}

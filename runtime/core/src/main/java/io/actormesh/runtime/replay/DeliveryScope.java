@@ -1,0 +1,198 @@
+package io.actormesh.runtime.replay;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.DeliveryContext;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that a handler makes in one attempt to deliver an event, or that a stateless service
+ * makes for one such call. It gives each call an identity that a redelivery reproduces.
+ * Thread-safe.
+ */
+public final class DeliveryScope implements DeliveryContext {
+  private static final Pattern STEP = Pattern.compile("#[1-9][0-9]{0,5}|(?!#)\\P{Cc}{1,255}");
+
+  /** The scope of the call whose callbacks this thread is running. */
+  private static final ThreadLocal<@Nullable DeliveryScope> COMPLETING = new ThreadLocal<>();
+
+  private final DeliveryAttempt attempt;
+  private final @Nullable DeliveryTag parent;
+  private final String[] parts;
+  private final Map<String, List<ScopedCall>> unidentified = new HashMap<>();
+  private final Map<String, TargetCalls> targets = new HashMap<>();
+  private final List<ScopedCall> failed = new ArrayList<>();
+  private final List<CompletionStage<?>> applied = new ArrayList<>();
+  private @Nullable String id;
+  private @Nullable ScopedCall last;
+  private @Nullable MeshFailure conflict;
+
+  private DeliveryScope(DeliveryAttempt attempt, @Nullable DeliveryTag parent, String... parts) {
+    this.attempt = attempt;
+    this.parent = parent;
+    this.parts = parts;
+  }
+
+  /**
+   * Creates the scope of a handler.
+   *
+   * @param parts the values that identify the delivery on every node and after every restart. They
+   *     must include the event's timestamp, because sequence numbers start again after an erasure
+   */
+  public static DeliveryScope of(DeliveryAttempt attempt, String... parts) {
+    return new DeliveryScope(attempt, null, parts.clone());
+  }
+
+  /** Creates the scope of a service that has received a call of a delivery. */
+  public static DeliveryScope within(DeliveryTag call) {
+    return new DeliveryScope(call.attempt(), call, call.deliveryId());
+  }
+
+  /** Returns the scope of a new call with the given parent, or null if it has none. */
+  public static @Nullable DeliveryScope forCallFrom(@Nullable CallContext parent) {
+    if (parent == null) {
+      return COMPLETING.get();
+    }
+    return parent.delivery() instanceof DeliveryScope scope ? scope : null;
+  }
+
+  /** Checks a step name and returns it. */
+  public static String requireStep(String name) {
+    if (!STEP.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "Invalid step name of "
+              + name.length()
+              + " characters (expected: 1 to 255 characters without control characters, where a"
+              + " leading # is followed only by the number of a call)");
+    }
+    return name;
+  }
+
+  /**
+   * Runs the callbacks of a call, whose own calls then belong to the scope, or to none if it is
+   * null.
+   */
+  public static void runCallbacks(@Nullable DeliveryScope scope, Runnable completion) {
+    DeliveryScope outer = COMPLETING.get();
+    COMPLETING.set(scope);
+    try {
+      completion.run();
+    } finally {
+      COMPLETING.set(outer);
+    }
+  }
+
+  /** Returns a copy of a context whose calls belong to this scope and have the given caller. */
+  public CallContext bind(CallContext call, String service) {
+    return new CallContext(
+        service,
+        call.operation(),
+        call.caller(),
+        call.priority(),
+        call.deadlineNanos(),
+        call.attempt(),
+        call.trace(),
+        call.identity(),
+        call.baggage(),
+        this);
+  }
+
+  @Override
+  public synchronized String id() {
+    if (id == null) {
+      id = DerivedIds.of(parts).toString();
+    }
+    return id;
+  }
+
+  public DeliveryAttempt attempt() {
+    return attempt;
+  }
+
+  @Nullable DeliveryTag parent() {
+    return parent;
+  }
+
+  /** Records the position of a new call. */
+  public synchronized void add(ScopedCall call) {
+    unidentified.computeIfAbsent(call.operation, any -> new ArrayList<>()).add(call);
+  }
+
+  /**
+   * Identifies the added calls to an operation. This happens only after an endpoint has been
+   * picked, because a service's key field is unknown while the service has no endpoints.
+   *
+   * @return the reason why the given call must not be sent, or null
+   */
+  public synchronized @Nullable String identify(ScopedCall call, String keyField) {
+    for (ScopedCall each : unidentified.getOrDefault(call.operation, List.of())) {
+      targets
+          .computeIfAbsent(
+              each.operation + " " + each.entity.apply(keyField),
+              target -> new TargetCalls(this, target))
+          .identify(each);
+    }
+    unidentified.remove(call.operation);
+    if (call.reusesName) {
+      return (call.explicitKey == null ? "The step '" + call.step + "'" : "The idempotency key")
+          + " was already used for a different message in this delivery. Use a different one for"
+          + " each call.";
+    }
+    return conflict == null
+        ? null
+        : "The call was not sent, because an earlier call of this delivery was not recognized.";
+  }
+
+  /**
+   * Records the outcome of a call, before the handler receives it.
+   *
+   * @param received the exception that the handler receives for the failure
+   */
+  public synchronized void onCompleted(
+      ScopedCall call, @Nullable MeshFailure failure, @Nullable Throwable received) {
+    last = call;
+    if (failure == null) {
+      return;
+    }
+    call.error = received;
+    call.unanswered =
+        failure.code() != FailureCode.REJECTED && failure.code() != FailureCode.REPLY_LOST;
+    failed.add(call);
+    if (conflict == null
+        && call.explicitKey == null
+        && failure.code() == FailureCode.IDEMPOTENCY_KEY_REUSED) {
+      conflict = failure;
+    }
+  }
+
+  /**
+   * Records the result of a call that took effect, and whose lost reply cannot have been an error.
+   */
+  public synchronized void onApplied(CompletionStage<?> result) {
+    applied.add(result);
+  }
+
+  synchronized boolean isApplied(CompletionStage<?> result) {
+    return applied.contains(result);
+  }
+
+  synchronized List<ScopedCall> failed() {
+    return List.copyOf(failed);
+  }
+
+  synchronized @Nullable ScopedCall last() {
+    return last;
+  }
+
+  /** Returns the failure of a call that could not be matched with an earlier attempt, or null. */
+  synchronized @Nullable MeshFailure conflict() {
+    return conflict;
+  }
+}

@@ -1,0 +1,25 @@
+package io.actormesh.runtime.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.UUID;
+
+/** Derives IDs from text. The IDs are stored, so the algorithm must never change. */
+public final class DerivedIds {
+  private DerivedIds() {}
+
+  /** Returns a UUID that is the same for the same parts on every node. */
+  public static UUID of(String... parts) {
+    MessageDigest digest = MessageFingerprint.newDigest();
+    for (String part : parts) {
+      digest.update((part.length() + ":" + part).getBytes(UTF_8));
+    }
+    ByteBuffer hash = ByteBuffer.wrap(digest.digest());
+    // Set the version (8, custom) and the variant of RFC 9562, which some systems validate.
+    long high = (hash.getLong() & ~0xF000L) | 0x8000L;
+    long low = (hash.getLong() >>> 2) | Long.MIN_VALUE;
+    return new UUID(high, low);
+  }
+}

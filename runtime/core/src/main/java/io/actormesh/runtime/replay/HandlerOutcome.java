@@ -1,0 +1,145 @@
+package io.actormesh.runtime.replay;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.failure.MeshFailure;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the handler of a consumer or subscription, and decides whether the delivery has succeeded.
+ */
+public final class HandlerOutcome {
+  private static final int MAX_CAUSES = 16;
+
+  /** The length of a description that leaves room for the note in the stored error. */
+  private static final int MAX_DESCRIPTION_LENGTH = 650;
+
+  /** A failure whose text names the call that caused or preceded it. */
+  private static final class AttributedFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    AttributedFailure(String message, Throwable cause) {
+      super(message, cause, false, false);
+    }
+
+    @Override
+    @SuppressWarnings(
+        "OverrideThrowableToString") // The message starts with the class of the cause.
+    public String toString() {
+      return String.valueOf(getMessage());
+    }
+  }
+
+  private HandlerOutcome() {}
+
+  /** Runs a handler in a context that {@link DeliveryScope#bind} has returned. Does not throw. */
+  public static CompletionStage<Done> of(
+      CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
+    DeliveryScope scope = requireNonNull(DeliveryScope.forCallFrom(context));
+    CompletionStage<?> result = start(context, handler);
+    return result
+        .thenCompose(HandlerOutcome::requireSuccess)
+        .handle(
+            (done, thrown) -> {
+              // A handler that recovers from every failure must not hide a call that did not run.
+              Throwable conflict = scope.conflict();
+              // A handler that returns the future of a call does not need the value of its reply.
+              if (conflict != null || (thrown != null && !scope.isApplied(result))) {
+                throw new CompletionException(
+                    conflict != null ? conflict : attribute(scope, thrown));
+              }
+              return Done.getInstance();
+            });
+  }
+
+  private static CompletionStage<?> start(
+      CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
+    CallContext outer = AmbientContext.enter(context);
+    try {
+      CompletionStage<?> stage = handler.call();
+      return stage != null
+          ? stage
+          : CompletableFuture.failedFuture(
+              new IllegalStateException("The handler returned null (expected: a CompletionStage)"));
+    } catch (Exception | LinkageError | AssertionError e) {
+      return CompletableFuture.failedFuture(e);
+    } finally {
+      AmbientContext.leave(outer);
+    }
+  }
+
+  private static CompletionStage<Done> requireSuccess(@Nullable Object result) {
+    if (result instanceof CompletionStage<?> nested) {
+      return nested.thenCompose(HandlerOutcome::requireSuccess);
+    }
+    for (Object each : result instanceof Collection<?> all ? all : Collections.singleton(result)) {
+      if (each instanceof StatusReply<?> status && status.isError()) {
+        return CompletableFuture.failedFuture(status.getError());
+      }
+    }
+    return CompletableFuture.completedFuture(Done.getInstance());
+  }
+
+  private static Throwable attribute(DeliveryScope scope, Throwable thrown) {
+    if (thrown instanceof CompletionException && thrown.getCause() != null) {
+      return attribute(scope, thrown.getCause());
+    }
+    String note = note(scope, thrown);
+    if (note.isEmpty()) {
+      return thrown;
+    }
+    String text = thrown.toString();
+    return new AttributedFailure(
+        text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_LENGTH)) + note, thrown);
+  }
+
+  private static String note(DeliveryScope scope, Throwable thrown) {
+    List<Throwable> causes =
+        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    for (ScopedCall call : scope.failed()) {
+      DeliveryTag tag = call.tag;
+      if (tag != null && causes.contains(call.error) && !isInconclusive(call)) {
+        return DeliveryAttempt.causedBy(tag.call());
+      }
+    }
+    ScopedCall last = scope.last();
+    DeliveryTag tag = last == null ? null : last.tag;
+    if (last == null
+        || tag == null
+        || isInconclusive(last)
+        || (last.deduplicated && last.error == null)) {
+      return "";
+    }
+    if (last.error == null) {
+      return DeliveryAttempt.after(tag.call());
+    }
+    String text =
+        last.error instanceof MeshFailure mesh ? mesh.detail().message() : last.error.getMessage();
+    return text != null && !text.isBlank() && thrown.toString().contains(text)
+        ? DeliveryAttempt.causedBy(tag.call())
+        : DeliveryAttempt.after(tag.call())
+            + " A rejection of that call is replayed. If it caused this failure, run"
+            + " 'meshctl consumers reevaluate'.";
+  }
+
+  /**
+   * Returns whether a call has failed without revealing its outcome, as in a timeout. Such a
+   * failure must not discard a rejection from which an earlier attempt has recovered.
+   */
+  private static boolean isInconclusive(ScopedCall call) {
+    return call.deduplicated && call.unanswered;
+  }
+}

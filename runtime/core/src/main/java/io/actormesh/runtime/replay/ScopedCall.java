@@ -1,0 +1,57 @@
+package io.actormesh.runtime.replay;
+
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A call that belongs to a {@link DeliveryScope}, whose lock guards the mutable fields. */
+public final class ScopedCall {
+  final String operation;
+  final boolean deduplicated;
+  final @Nullable String step;
+  final @Nullable String explicitKey;
+  final CallContent content;
+  final UnaryOperator<String> entity;
+
+  volatile @Nullable String key;
+  volatile @Nullable DeliveryTag tag;
+
+  /** Whether an earlier call of this attempt has the same name and a different message. */
+  boolean reusesName;
+
+  /** The failure or the error reply that the handler has received, or null. */
+  @Nullable Throwable error;
+
+  /** Whether the call has failed without a reply, so that an equal call is its retry. */
+  boolean unanswered;
+
+  /**
+   * Describes a call.
+   *
+   * @param operation the names of the service and the operation
+   * @param entity returns the key of the target entity, given the service's key field
+   */
+  public ScopedCall(
+      String operation,
+      boolean deduplicated,
+      @Nullable String step,
+      @Nullable String explicitKey,
+      CallContent content,
+      UnaryOperator<String> entity) {
+    this.operation = operation;
+    this.deduplicated = deduplicated;
+    this.step = step;
+    this.explicitKey = explicitKey;
+    this.content = content;
+    this.entity = entity;
+  }
+
+  /** Returns the idempotency key, or null until {@link DeliveryScope#identify} has run. */
+  public @Nullable String key() {
+    return key;
+  }
+
+  /** Returns the tag, or null until {@link DeliveryScope#identify} has run. */
+  public @Nullable DeliveryTag tag() {
+    return tag;
+  }
+}

@@ -1,0 +1,72 @@
+package io.actormesh.runtime.replay;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.IdempotencyKeys;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/** Identifies the calls that one attempt makes to one operation of one entity. Not thread-safe. */
+final class TargetCalls {
+  private final DeliveryScope scope;
+  private final String target;
+  private final Map<String, CallContent> named = new HashMap<>();
+  private final Map<String, ScopedCall> lastByContent = new HashMap<>();
+  private int unnamed;
+
+  TargetCalls(DeliveryScope scope, String target) {
+    this.scope = scope;
+    this.target = target;
+  }
+
+  void identify(ScopedCall call) {
+    String content = call.content.hashText();
+    ScopedCall equal = lastByContent.get(content);
+    int occurrence = equal == null ? 1 : requireNonNull(equal.tag).occurrence() + 1;
+    if (call.explicitKey != null || call.step != null) {
+      identifyNamed(call, occurrence);
+      return;
+    }
+    lastByContent.put(content, call);
+    if (equal != null && equal.unanswered && call.content.repeats(equal.content)) {
+      call.key = equal.key;
+      call.tag = equal.tag;
+    } else {
+      call.key = IdempotencyKeys.forDelivery(scope.id(), ++unnamed);
+      call.tag = tag(call, content + " " + occurrence, unnamed, occurrence);
+    }
+  }
+
+  private void identifyNamed(ScopedCall call, int occurrence) {
+    int position = 0;
+    String key = call.explicitKey;
+    String step = call.step;
+    if (key == null && requireNonNull(step).startsWith("#")) {
+      int number = Integer.parseInt(step.substring(1));
+      unnamed = Math.max(unnamed, number);
+      key = IdempotencyKeys.forDelivery(scope.id(), number);
+    } else if (key == null) {
+      position = unnamed + 1;
+      key = IdempotencyKeys.forStep(scope.id(), DerivedIds.of(requireNonNull(step)).toString());
+    }
+    CallContent first = named.putIfAbsent(key, call.content);
+    call.reusesName = first != null && !call.content.repeats(first);
+    call.key = key;
+    call.tag = tag(call, key, position, occurrence);
+  }
+
+  private DeliveryTag tag(ScopedCall call, String identity, int position, int occurrence) {
+    UUID id = DerivedIds.of(scope.id(), target, identity);
+    DeliveryTag parent = scope.parent();
+    return new DeliveryTag(
+        call.deduplicated ? scope.id() : id.toString(),
+        scope.attempt(),
+        parent == null ? (int) id.getLeastSignificantBits() : parent.call(),
+        parent != null,
+        call.step != null || call.explicitKey != null,
+        position,
+        occurrence,
+        call.content);
+  }
+}

@@ -1,0 +1,48 @@
+package io.actormesh.runtime.node.events;
+
+import io.actormesh.membership.ServiceInstance;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.topic.RelayProtocol;
+import io.actormesh.runtime.node.Placement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The labels through which a relay tells the hosts of its topic the options of the subscription.
+ */
+final class RelayLabels {
+  private static final String TIMEOUT = "delivery-timeout-ms";
+  private static final String CONCURRENCY = "delivery-concurrency";
+
+  private RelayLabels() {}
+
+  static Placement placement(ConsumerSettings settings) {
+    Placement placement = Placement.everywhere();
+    if (!settings.timeout().equals(RelayProtocol.TIMEOUT)) {
+      placement = placement.labelled(TIMEOUT, Long.toString(settings.timeout().toMillis()));
+    }
+    return settings.slowSlots() > 0
+        ? placement
+        : placement.labelled(CONCURRENCY, Integer.toString(settings.concurrency()));
+  }
+
+  /** Returns the settings of a subscription. If its relays differ, the larger values apply. */
+  static ConsumerSettings settings(String name, String topic, List<ServiceInstance> relays) {
+    // The subscription is already registered, so the starting point has no effect.
+    ConsumerSettings settings =
+        ConsumerSettings.builtIn(name, topic, false)
+            .withTimeout(
+                max(relays, TIMEOUT).map(Duration::ofMillis).orElse(RelayProtocol.TIMEOUT));
+    return max(relays, CONCURRENCY).map(settings::withConcurrency).orElse(settings);
+  }
+
+  private static Optional<Integer> max(List<ServiceInstance> relays, String label) {
+    return relays.stream()
+        .map(relay -> relay.instance().labels().get(label))
+        .filter(Objects::nonNull)
+        .map(Integer::valueOf)
+        .max(Integer::compare);
+  }
+}
