@@ -27,10 +27,19 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
   private final ExtendedActorSystem system;
   private final JdbcDurableStateStoreProvider<Object> jdbc;
 
+  /** The writes of all actors. Pekko requests a new store for each actor. */
+  private final UnresolvedStates unresolved;
+
   /** Creates the plugin. Pekko calls this constructor reflectively. */
   public DurableStatePlugin(ExtendedActorSystem system) {
     this.system = system;
     this.jdbc = new JdbcDurableStateStoreProvider<>(system);
+    this.unresolved =
+        new UnresolvedStates(
+            new PooledStatements(jdbc.db()),
+            new SqlTemplate(
+                system.settings().config().getConfig("jdbc-durable-state-store.tables"),
+                List.of("durable_state")));
   }
 
   /** Returns the store that all behaviors use, including behaviors written with the Java DSL. */
@@ -39,11 +48,7 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
     return new CheckedDurableStore(
         (DurableStateUpdateStore<Object>) jdbc.scaladslDurableStateStore(),
         new DatabaseBreaker(system.scheduler()),
-        new UnresolvedStates(
-            new PooledStatements(jdbc.db()),
-            new SqlTemplate(
-                system.settings().config().getConfig("jdbc-durable-state-store.tables"),
-                List.of("durable_state"))),
+        unresolved,
         this::findReadFailure,
         system.dispatcher());
   }

@@ -1,5 +1,7 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+
 /**
  * The schema and the statements of the table of idempotency keys. In a PostgreSQL statement that
  * handles several entries, each parameter is an array; H2 runs its statement once per entry.
@@ -8,7 +10,7 @@ final class IdempotencySql {
 
   static final String TABLE = "actormesh_idempotency_key";
 
-  /** The format of a row, which covers its status codes, its fingerprint and its reply encoding. */
+  /** The earliest format whose readers can use a row; see {@link KeyRows}. */
   static final int FORMAT = 1;
 
   private static final String SCHEMA =
@@ -27,7 +29,7 @@ final class IdempotencySql {
       CREATE INDEX actormesh_idempotency_key_expires ON actormesh_idempotency_key (expires);
       """;
 
-  private static final String BY_ID = " WHERE persistence_id = ? AND key_hash = ?";
+  private static final String BY_ID = " WHERE persistence_id = ? AND key_hash BETWEEN ? AND ?";
   private static final String COLUMNS =
       "(persistence_id, key_hash, format, owner, fingerprint, status, reply, expires)";
 
@@ -74,17 +76,37 @@ final class IdempotencySql {
               + " owner = CASE WHEN t.owner ="
               + " e.owner THEN t.owner END");
 
+  private static final String EXTENSION_BYTES =
+      "(CASE WHEN owner BETWEEN "
+          + KeyEntry.MIN_OWNER
+          + " AND "
+          + KeyEntry.MAX_OWNER
+          + " THEN CAST(MOD(owner, "
+          + KeyEntry.OWNER_STEP
+          + ") AS INT) ELSE 0 END)";
+
   /**
    * The statement that erases all keys except those of deliveries, whose redelivery would otherwise
-   * write the erased data again. They have a long fingerprint, or none and a long retention.
+   * write the erased data again. They have a long extension, or no fingerprint and a long
+   * retention.
    */
   static final String ERASE =
       "DELETE FROM "
           + TABLE
-          + " WHERE persistence_id = ? AND (octet_length(fingerprint) IN (16, 32)"
-          + " OR octet_length(fingerprint) = 0 AND expires < CURRENT_TIMESTAMP + INTERVAL '2' HOUR)";
+          + " WHERE persistence_id = ? AND "
+          + EXTENSION_BYTES
+          + " <= 16 AND (octet_length(fingerprint) > 0"
+          + " OR expires < CURRENT_TIMESTAMP + INTERVAL '2' HOUR)";
 
-  static final String ERASE_REPLIES = "UPDATE " + TABLE + " SET reply = ? WHERE persistence_id = ?";
+  /** The statement that removes the replies of the remaining keys, and keeps their extensions. */
+  static final String ERASE_REPLIES =
+      "UPDATE "
+          + TABLE
+          + " SET reply = CASE WHEN "
+          + EXTENSION_BYTES
+          + " = 0 THEN ? ELSE substring(reply FROM CAST(octet_length(reply) AS INT) - 2 * "
+          + EXTENSION_BYTES
+          + ") END WHERE persistence_id = ?";
 
   static final String RELEASE_POSSIBLY_APPLIED =
       "DELETE FROM " + TABLE + " WHERE persistence_id = ? AND status = 0 AND format = " + FORMAT;
@@ -121,10 +143,12 @@ final class IdempotencySql {
     // while the table was empty.
     return postgresql
         ? SqlTemplate.expandArrays(
-            "SELECT t.* FROM unnest([varchar], [bytea]) AS e(id, hash) CROSS JOIN LATERAL ("
+            "SELECT t.* FROM unnest([varchar], [bytea], [bytea]) AS e(id, hash, long_hash)"
+                + " CROSS JOIN LATERAL ("
                 + SELECT
-                + " WHERE persistence_id = e.id AND key_hash = e.hash LIMIT 1) t")
-        : SELECT + BY_ID;
+                + " WHERE persistence_id = e.id AND key_hash BETWEEN e.hash AND e.long_hash"
+                + " ORDER BY key_hash LIMIT 1) t")
+        : SELECT + BY_ID + " ORDER BY persistence_id, key_hash LIMIT 1";
   }
 
   /** Returns the statement that inserts absent entries. PostgreSQL's returns their owners. */

@@ -38,15 +38,15 @@ final class IdempotencyTable {
   }
 
   /** Returns the parameters with which the statements insert an entry. */
-  static List<Object> values(KeyEntry entry, Duration retention) {
+  static List<Object> values(KeyEntry entry, byte[] hash, Duration retention) {
     return List.of(
         entry.id().persistenceId(),
-        entry.id().digest().toArray(),
+        hash,
         IdempotencySql.FORMAT,
         entry.owner(),
-        entry.fingerprint().toArray(),
+        KeyRows.fingerprint(entry),
         STATUSES.indexOf(entry.status()),
-        entry.reply().toArray(),
+        KeyRows.reply(entry),
         retention.toMillis());
   }
 
@@ -54,7 +54,10 @@ final class IdempotencyTable {
     List<List<Object>> rows =
         groups.stream()
             .flatMap(List::stream)
-            .map(id -> List.<Object>of(id.persistenceId(), id.digest().toArray()))
+            .map(
+                id ->
+                    List.<Object>of(
+                        id.persistenceId(), id.digest().toArray(), KeyRows.longHash(id)))
             .toList();
     Map<KeyId, Found> found = new HashMap<>();
     for (Object[] parameters : parameters(connection, rows)) {
@@ -67,7 +70,10 @@ final class IdempotencyTable {
   }
 
   private static Found read(ResultSet row) throws SQLException {
-    KeyId id = new KeyId(row.getString(1), ByteString.fromArrayUnsafe(row.getBytes(2)));
+    KeyId id =
+        new KeyId(
+            row.getString(1),
+            ByteString.fromArrayUnsafe(row.getBytes(2)).take(KeyEntry.HASH_BYTES));
     ByteString empty = ByteString.emptyByteString();
     // A row of a later release still prevents a second execution.
     KeyEntry entry =
@@ -79,13 +85,17 @@ final class IdempotencyTable {
                 STATUSES.get(row.getInt(6)),
                 ByteString.fromArrayUnsafe(row.getBytes(7)))
             : new KeyEntry(id, row.getLong(4), empty, Status.POSSIBLY_APPLIED, empty);
-    return new Found(entry, row.getBoolean(8));
+    return new Found(KeyRows.toEntry(entry), row.getBoolean(8));
   }
 
   /** Inserts the absent entries, and returns for each entry whether it was inserted. */
   List<Boolean> insert(Connection connection, List<NewEntry> entries) throws SQLException {
     List<List<Object>> rows =
-        entries.stream().map(each -> values(each.entry(), each.retention())).toList();
+        entries.stream()
+            .map(
+                each ->
+                    values(each.entry(), KeyRows.hashWithoutEvents(each.entry()), each.retention()))
+            .toList();
     if (batches) {
       List<Long> owners =
           Jdbc.query(
@@ -111,7 +121,7 @@ final class IdempotencyTable {
                 entry ->
                     List.<Object>of(
                         STATUSES.indexOf(entry.status()),
-                        entry.reply().toArray(),
+                        KeyRows.reply(entry),
                         entry.owner(),
                         entry.id().persistenceId(),
                         entry.id().digest().toArray()))

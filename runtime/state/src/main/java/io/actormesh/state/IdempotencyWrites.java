@@ -58,7 +58,8 @@ final class IdempotencyWrites implements Extension {
   private static ExtraRow toRow(Write write) {
     return new ExtraRow(
         IdempotencySql.WRITE,
-        IdempotencyTable.values(write.entry(), write.retention()),
+        IdempotencyTable.values(
+            write.entry(), write.entry().id().digest().toArray(), write.retention()),
         write.onOutcome());
   }
 

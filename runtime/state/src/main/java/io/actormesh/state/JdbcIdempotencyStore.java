@@ -139,13 +139,23 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<?> renew(KeyId id, Duration retention) {
-    return run(sql.renew(), retention.toMillis(), id.persistenceId(), id.digest().toArray());
+    return run(
+        sql.renew(),
+        retention.toMillis(),
+        id.persistenceId(),
+        id.digest().toArray(),
+        KeyRows.longHash(id));
   }
 
   @Override
   public CompletionStage<?> delete(KeyEntry entry) {
     KeyId id = entry.id();
-    return run(IdempotencySql.DELETE, id.persistenceId(), id.digest().toArray(), entry.owner());
+    return run(
+        IdempotencySql.DELETE,
+        id.persistenceId(),
+        id.digest().toArray(),
+        KeyRows.longHash(id),
+        entry.owner());
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class StallDetector implements LimitRule {
   private static final int MIN_BACKLOG = 32;
   private static final int LONG_BACKLOG = 512;
   private static final double MIN_THROUGHPUT = 512 / 1e9;
-  private static final long MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final double MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int LATENCY_FACTOR = 4;
 
   private final LimitRule delegate;

@@ -117,10 +117,10 @@ final class JacksonScalars {
     return new Simple(
         (out, v) -> CborText.write(out, ScalarText.write(type, v)),
         in -> {
-          if (in.currentToken() != JsonToken.VALUE_STRING) {
+          if (in.currentToken() != JsonToken.VALUE_STRING && !CborText.isCodeUnits(in)) {
             throw JacksonValue.unexpected(in, Expected.text(scalar));
           }
-          String text = in.getText();
+          String text = text(in, "string");
           return ScalarText.parse(
               parser, format == JacksonFormat.JSON ? requireWellFormed(text) : text, scalar);
         });

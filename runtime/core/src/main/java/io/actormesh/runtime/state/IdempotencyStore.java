@@ -42,6 +42,29 @@ public interface IdempotencyStore {
    */
   record KeyEntry(KeyId id, long owner, ByteString fingerprint, Status status, ByteString reply) {
 
+    /** The size of the message hash, with which a fingerprint starts. */
+    public static final int HASH_BYTES = 16;
+
+    // An owner in this range marks format 2. Modulo OWNER_STEP, it is the size of the extension.
+    public static final long MIN_OWNER = 0x2C7E02L << 40;
+    public static final long MAX_OWNER = MIN_OWNER + (1L << 40) - 1;
+    public static final int OWNER_STEP = 512;
+
+    /** Returns a copy whose random owner has the form of format 2. */
+    public KeyEntry inCurrentFormat() {
+      long marked = MIN_OWNER + (owner >>> 33) * OWNER_STEP + extension().size();
+      return new KeyEntry(id, marked, fingerprint, status, reply);
+    }
+
+    public boolean hasCurrentFormat() {
+      return owner >= MIN_OWNER && owner <= MAX_OWNER;
+    }
+
+    /** Returns the part of the fingerprint that follows the message hash. */
+    public ByteString extension() {
+      return fingerprint.drop(HASH_BYTES);
+    }
+
     /** Returns whether the erasure of the entity has removed the reply. */
     public boolean isErased() {
       return status == Status.REPLIED && reply.isEmpty();

@@ -74,14 +74,13 @@ final class DeduplicatedOperation {
             ? empty
             : fingerprint.of(message, scoped(scope, key)).concat(KeyOwners.suffix(call, key));
     KeyEntry entry =
-        new KeyEntry(
-            id(persistenceId, scope, key), KeyOwners.mark(owner), hash, Status.APPLIED, empty);
+        new KeyEntry(id(persistenceId, scope, key), owner, hash, Status.APPLIED, empty);
     DeliveryTag tag = call.delivery();
     return new KeyedRequest(
         call,
         this,
         key,
-        tag == null ? entry : RecordedCall.of(tag, false).addTo(entry),
+        (tag == null ? entry : RecordedCall.of(tag, false).addTo(entry)).inCurrentFormat(),
         retention(call, key, nowNanos));
   }
 

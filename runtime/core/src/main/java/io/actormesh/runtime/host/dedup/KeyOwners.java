@@ -16,11 +16,6 @@ import org.apache.pekko.util.ByteString;
  */
 final class KeyOwners {
 
-  /** The high bits of the owner column in an entry that records its identity. */
-  private static final long MARK = 0xAC7E02L;
-
-  private static final int RANDOM_BITS = 40;
-
   private KeyOwners() {}
 
   /** Returns the scope of the ID that is tried first. */
@@ -52,18 +47,12 @@ final class KeyOwners {
         : context.identity();
   }
 
-  static long mark(long random) {
-    return (MARK << RANDOM_BITS) | (random >>> (Long.SIZE - RANDOM_BITS));
-  }
-
   /** Returns whether a stored entry has the identity of a request's entry, or an unknown one. */
   static boolean mayBeSame(KeyEntry stored, KeyEntry request) {
-    return stored.owner() >>> RANDOM_BITS != MARK || suffixOf(stored).equals(suffixOf(request));
+    return !stored.hasCurrentFormat() || suffixOf(stored).equals(suffixOf(request));
   }
 
   private static ByteString suffixOf(KeyEntry entry) {
-    return RecordedCall.in(entry) == null
-        ? entry.fingerprint().drop(RecordedCall.HASH_BYTES)
-        : ByteString.emptyByteString();
+    return RecordedCall.in(entry) == null ? entry.extension() : ByteString.emptyByteString();
   }
 }

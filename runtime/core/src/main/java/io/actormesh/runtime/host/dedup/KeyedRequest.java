@@ -52,11 +52,11 @@ record KeyedRequest(
 
   /** Fails the call if the first call had a different message. Returns whether it was failed. */
   boolean rejectIfDifferent(KeyEntry first) {
-    ByteString hash = first.fingerprint().take(RecordedCall.HASH_BYTES);
+    ByteString hash = first.fingerprint().take(KeyEntry.HASH_BYTES);
     RecordedCall recorded = RecordedCall.in(first);
     if (IdempotencyKeys.isSupplied(key)
         || hash.isEmpty()
-        || hash.equals(entry.fingerprint().take(RecordedCall.HASH_BYTES))
+        || hash.equals(entry.fingerprint().take(KeyEntry.HASH_BYTES))
         || (recorded != null && recorded.belongsTo(call.delivery()))) {
       return false;
     }

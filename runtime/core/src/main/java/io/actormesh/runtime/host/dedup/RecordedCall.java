@@ -22,7 +22,7 @@ record RecordedCall(
     int occurrence,
     boolean withoutEvents,
     CallContent content) {
-  static final int HASH_BYTES = 16;
+
   private static final byte FORMAT = 2;
   private static final int FIXED_BYTES = 30;
 
@@ -39,7 +39,7 @@ record RecordedCall(
 
   /** Returns the record in an entry, or null if its call had no {@link DeliveryTag}. */
   static @Nullable RecordedCall in(KeyEntry entry) {
-    ByteBuffer in = entry.fingerprint().drop(HASH_BYTES).asByteBuffer();
+    ByteBuffer in = entry.extension().asByteBuffer();
     return in.remaining() < FIXED_BYTES || in.get() != FORMAT
         ? null
         : new RecordedCall(
@@ -55,8 +55,8 @@ record RecordedCall(
   /** Returns a copy of an entry that contains this record. */
   KeyEntry addTo(KeyEntry entry) {
     byte[] summary = content.toBytes();
-    ByteBuffer out = ByteBuffer.allocate(HASH_BYTES + FIXED_BYTES + summary.length);
-    out.put(entry.fingerprint().take(HASH_BYTES).toArray()).position(HASH_BYTES);
+    ByteBuffer out = ByteBuffer.allocate(KeyEntry.HASH_BYTES + FIXED_BYTES + summary.length);
+    out.put(entry.fingerprint().take(KeyEntry.HASH_BYTES).toArray()).position(KeyEntry.HASH_BYTES);
     out.put(FORMAT).putLong(delivery).putLong(token).putInt(failures).putInt(call);
     out.putInt(occurrence).put((byte) (withoutEvents ? 1 : 0)).put(summary);
     return new KeyEntry(
