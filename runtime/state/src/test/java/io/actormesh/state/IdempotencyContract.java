@@ -403,6 +403,10 @@ abstract class IdempotencyContract {
     MeshFailure repeat = failure(add(keyed("k"), id, 5, Style.PERSIST_LATER));
     assertThat(repeat.code()).isEqualTo(FailureCode.IDEMPOTENCY_KEY_IN_USE);
     assertThat(repeat.started()).isEqualTo(Started.MAYBE);
+
+    assertThat(get(mesh.entities("purse").releaseKeys(id))).isOne();
+    Purse.gate(id).complete(Done.done());
+    assertThat(get(add(keyed("k"), id, 5, Style.PERSIST_LATER))).isEqualTo(6);
   }
 
   @ParameterizedTest
@@ -454,7 +458,7 @@ abstract class IdempotencyContract {
   }
 
   @Test
-  void redeliveryRepeatsNoCallEvenIfItsMessagesOrTheOrderOfEntitiesChange() {
+  void redeliveryRepeatsNoCallEvenIfTheOrderOfEntitiesChanges() {
     ServiceClient<Purse.Command> first = delivery();
     get(add(first, id + "-other", 1, Style.PLAIN));
     get(add(first, id, 1, Style.PLAIN));
@@ -463,25 +467,19 @@ abstract class IdempotencyContract {
     ServiceClient<Purse.Command> second = delivery();
 
     assertThat(get(add(second, id, 1, Style.PLAIN))).isEqualTo(1);
-    assertThat(get(add(second, id, 99, Style.PLAIN))).isEqualTo(2);
+    assertThat(get(add(second, id, 1, Style.PLAIN))).isEqualTo(2);
     assertThat(get(add(second, id + "-other", 1, Style.PLAIN))).isEqualTo(1);
     assertThat(balance()).isEqualTo(2);
   }
 
   @Test
-  void redeliveryRunsACallAgainThatWasRejectedWithoutEvents() {
-    assertThat(failure(add(delivery(), id, 1, Style.REJECT))).hasMessageContaining("run 1");
-
-    assertThat(failure(add(delivery(), id, 1, Style.REJECT))).hasMessageContaining("run 2");
-  }
-
-  @Test
-  void redeliverySucceedsIfTheReplyWasLost() throws SQLException {
+  void lostReplyIsReplacedOnlyIfItsTypeHasOneValue() throws SQLException {
     get(add(delivery(), id, 5, Style.PLAIN));
     get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo)));
     loseReplies();
 
-    assertThat(get(add(delivery(), id, 5, Style.PLAIN))).isNull();
+    assertThat(failure(add(delivery(), id, 5, Style.PLAIN)).code())
+        .isEqualTo(FailureCode.REPLY_LOST);
     assertThat(get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo))))
         .isEqualTo(Done.done());
     assertThat(balance()).isEqualTo(6);

@@ -51,7 +51,7 @@ final class ViewAdmin {
     return send(node, "GET", path).body();
   }
 
-  private static HttpResponse<String> send(MeshNode node, String method, String path) {
+  static HttpResponse<String> send(MeshNode node, String method, String path) {
     URI uri = URI.create("http://127.0.0.1:" + node.adminPort() + path);
     HttpRequest request =
         HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build();

@@ -6,6 +6,7 @@ import io.actormesh.runtime.controller.PolicyPreview.Difference;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import scala.jdk.javaapi.CollectionConverters;
 
 class MergedPreviewTest {
 
@@ -55,6 +56,22 @@ class MergedPreviewTest {
     assertThat(merged.result().warnings()).singleElement().asString().contains("has no effect");
     merged.add("b:1", changes(difference(4)));
     assertThat(merged.result().warnings()).isEmpty();
+  }
+
+  @Test
+  void collectionsFromAnotherNodeMergeWithLocalOnes() {
+    merged.add("a:1", changes(difference(List.of(Map.of("version:2.0", 10L)))));
+    merged.add(
+        "b:1",
+        changes(
+            difference(
+                CollectionConverters.asScala(
+                        List.of(CollectionConverters.asScala(Map.of("version:2.0", 10))))
+                    .toList())));
+
+    assertThat(merged.result().differences())
+        .map(Difference::then)
+        .containsExactly(List.of(Map.of("version:2.0", 10)));
   }
 
   private static PolicyPreview noEffect() {

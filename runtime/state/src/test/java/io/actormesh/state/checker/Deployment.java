@@ -68,6 +68,11 @@ final class Deployment implements AutoCloseable {
     library = UnaryOperator.identity();
   }
 
+  /** Makes new nodes run another application, with the arguments of {@link CheckerNode}. */
+  void useApplication(Class<?> main) {
+    library = node -> node.main(main);
+  }
+
   /** Starts the nodes of a new cluster. */
   void startCluster() {
     startCluster(NODES);

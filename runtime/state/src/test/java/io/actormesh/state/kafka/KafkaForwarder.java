@@ -8,7 +8,6 @@ import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.node.EventHandler;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.state.kafka.Accounts.Deposited;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.Producer;
@@ -25,9 +24,7 @@ record KafkaForwarder(Producer<String, String> producer, String topic)
   public CompletionStage<RecordMetadata> handle(Event<Deposited> event, ServiceClients clients)
       throws JsonProcessingException {
     var record = new ProducerRecord<>(topic, event.key(), JSON.writeValueAsString(event.value()));
-    String identity = event.key() + " " + event.sequenceNumber() + " " + event.timestamp();
-    UUID id = UUID.nameUUIDFromBytes(identity.getBytes(UTF_8));
-    record.headers().add("event-id", id.toString().getBytes(UTF_8));
+    record.headers().add("event-id", event.id().getBytes(UTF_8));
     record.headers().add("event-sequence", Long.toString(event.sequenceNumber()).getBytes(UTF_8));
     record.headers().add("event-time", event.timestamp().toString().getBytes(UTF_8));
 

@@ -1,0 +1,81 @@
+package io.actormesh.state;
+
+import static io.actormesh.state.BookingSaga.WALLETS;
+import static io.actormesh.state.Stages.get;
+import static io.actormesh.state.Wallet.book;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.node.EventHandler;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.state.Booking.Changed;
+import io.actormesh.state.Booking.Place;
+import io.actormesh.state.Booking.Stage;
+import io.actormesh.testkit.EachNode;
+import io.actormesh.testkit.MeshCluster;
+import io.actormesh.testkit.MeshTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the code of docs/how-to/sagas.md. Every event is delivered twice. */
+@MeshTest(nodes = 1)
+class SagaGuideTest {
+  private static final Set<String> DELIVERED = ConcurrentHashMap.newKeySet();
+
+  @EachNode
+  static void describe(MeshNodeBuilder node) {
+    EventHandler<Changed> saga =
+        (event, clients) ->
+            new BookingSaga(event.key().equals("late") ? Duration.ZERO : Duration.ofHours(1))
+                .handle(event, clients)
+                .thenRun(
+                    () -> {
+                      if (DELIVERED.add(event.id())) {
+                        throw new IllegalStateException("The first delivery fails");
+                      }
+                    });
+    node.host(WALLETS, Wallet.placement(), id -> new Wallet(WALLETS, id, () -> {}));
+    node.host(Booking.CONTRACT, Placement.keyed("id").storing(Changed.class), Booking::new)
+        .consume(EventConsumer.fromNow("booking-saga", Booking.CONTRACT, Changed.class), saga);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"timely, 30, CONFIRMED, 70", "costly, 300, DECLINED, 100", "late, 30, REFUNDED, 100"})
+  void bookingEndsWithTheRightBalance(
+      String id, long cents, Stage end, long balance, MeshCluster mesh) {
+    get(book(mesh.client(WALLETS), id, "top-up", 100));
+
+    get(mesh.client(Booking.CONTRACT).<Stage>ask(replyTo -> new Place(id, id, cents, replyTo)));
+    Stage request = end == Stage.CONFIRMED ? end : Stage.NEW;
+    await().atMost(30, SECONDS).until(() -> get(BookingSaga.advance(mesh, id, request)) == end);
+    mesh.awaitConsumers();
+
+    assertThat(get(BookingSaga.advance(mesh, id, Stage.CONFIRMED))).isEqualTo(end);
+    assertThat(get(book(mesh.client(WALLETS), id, "", 0))).isEqualTo(balance);
+  }
+
+  @Test
+  void pageShowsTheTestedCode() throws Exception {
+    StringBuilder source = new StringBuilder();
+    for (String name : List.of("Booking", "BookingSaga", "SagaGuideTest")) {
+      source.append(Files.readString(Path.of("src/test/java/io/actormesh/state", name + ".java")));
+    }
+    String page = Files.readString(Path.of("../../docs/how-to/sagas.md"));
+
+    assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
+        .map(block -> block.group(1).replaceAll("\\s", ""))
+        .isNotEmpty()
+        .allMatch(source.toString().replaceAll("\\s", "")::contains);
+  }
+}
