@@ -25,7 +25,7 @@ class ConsumerRoutesTest {
           GET  | /stok                                | 404 | 'stock'
           GET  | /stock?limit=x                       | 400 | limit: 'x'
           GET  | /stock/retry?all=true                | 405 | POST
-          POST | /stock/pause                         | 404 | Path not found
+          POST | /stock/rewind                         | 404 | Path not found
           POST | /stock/retry?key=ann                 | 200 | "retriedKeys" : 1
           POST | /stock/retry?all=true                | 200 | "retriedKeys" : 1
           POST | /stock/retry?key=                    | 400 | either key=<key> or all=true

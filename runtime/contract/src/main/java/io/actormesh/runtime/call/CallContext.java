@@ -1,6 +1,7 @@
 package io.actormesh.runtime.call;
 
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,14 @@ public record CallContext(
     Baggage baggage,
     @Nullable DeliveryContext delivery) {
 
+  /**
+   * Creates a context.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public CallContext {}
+
   /** Creates the context of a call that is not part of a delivery. */
   public CallContext(
       String service,
@@ -70,5 +79,16 @@ public record CallContext(
    */
   public static Optional<CallContext> current() {
     return Optional.ofNullable(AmbientContext.current());
+  }
+
+  /**
+   * Returns the delivery, or null.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public @Nullable DeliveryContext delivery() {
+    return delivery;
   }
 }

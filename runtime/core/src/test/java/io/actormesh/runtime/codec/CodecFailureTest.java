@@ -117,13 +117,13 @@ class CodecFailureTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
-  void encodingRejectsNullElementWithFieldPath(PayloadCodec codec) {
+  void nullElementIsPreserved(PayloadCodec codec) {
     Command message =
         new Shop.Plant(new Shop.Tree("a", Arrays.asList(tree("b"), null), Optional.empty()), null);
-    assertFails(
-        () -> Wire.request(codec, Shop.operation(Shop.Plant.class), message),
-        Problem.NOT_SERIALIZABLE,
-        "tree.children[1]: must not be null");
+    var plant = Shop.operation(Shop.Plant.class);
+
+    assertThat(Wire.request(codec, plant, Wire.request(codec, plant, message), null))
+        .isEqualTo(message);
   }
 
   @ParameterizedTest

@@ -313,7 +313,7 @@ class JsonAnnotationsTest {
   void linkErrorsAndTapsDoNotQuoteIgnoredValues() {
     Operation<Vault> open = ServiceContract.of("vault", Vault.class).operations().get(0);
     Map<String, String> tokens = new HashMap<>();
-    tokens.put("SECRET", null);
+    tokens.put(null, "SECRET");
     Open message = new Open(tokens, null);
 
     for (PayloadCodec codec : List.of(Codecs.cbor(), Codecs.kryo())) {

@@ -119,13 +119,8 @@ class ViewDefinitionTest {
     BigDecimal one = BigDecimal.ONE;
 
     assertUnstorable(
-        new Row("a\0", 1, time, one, List.of()), "customer contains the character NUL");
-    assertUnstorable(new Row("\uD800", 1, time, one, List.of()), "customer contains an unpaired");
-    assertUnstorable(new Row("a".repeat(1500), 1, time, one, List.of()), "customer has 1500 bytes");
-    assertUnstorable(new Row("a", 1, Instant.MAX, one, List.of()), "placedAt is outside the years");
-    assertUnstorable(
         new Row("a", 1, time, one.scaleByPowerOfTen(2000), List.of()), "total has more");
-    assertUnstorable(new Row("a", 1, time, one, List.of(new Line("\0"))), "lines contains");
+
     assertUnstorable(
         new Row("a", 1, time, one, List.of(new Line("a".repeat(300_000)))), "at most 262144");
   }

@@ -115,7 +115,8 @@ class CommonClientsTest {
 
   @Test
   void inFlightLimitRejectionHasCorsHeaders() throws Exception {
-    IngressSettings settings = IngressFixture.withConfig("cors.origins = [\"https://shop.test\"]");
+    IngressSettings settings =
+        IngressFixture.withConfig("max-in-flight = 4, cors.origins = [\"https://shop.test\"]");
     try (IngressFixture other = new IngressFixture(settings)) {
       other.gateway.respondWith(message -> new CompletableFuture<>());
       List<RawHttp> waiting = new ArrayList<>();
