@@ -5,9 +5,15 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +32,7 @@ final class ClassInstantiator {
    *     if there is no setter
    * @param direct writes the field
    */
-  private record Assignment(int field, MethodHandle setter, MethodHandle direct) {}
+  private record Assignment(int field, Field target, MethodHandle setter, MethodHandle direct) {}
 
   private final int fieldCount;
   private final int[] argumentFields;
@@ -71,11 +77,14 @@ final class ClassInstantiator {
     MethodHandle direct = MethodHandles.lookup().unreflectSetter(field.field()).asType(SETTER);
     Method setter = field.setter();
     if (setter == null) {
-      return new Assignment(index, direct, direct);
+      return new Assignment(index, field.field(), direct, direct);
     }
     setter.setAccessible(true);
     return new Assignment(
-        index, MethodHandles.lookup().unreflect(setter).asFixedArity().asType(SETTER), direct);
+        index,
+        field.field(),
+        MethodHandles.lookup().unreflect(setter).asFixedArity().asType(SETTER),
+        direct);
   }
 
   /** Returns a handle that takes one {@code Object} for each field and returns the new instance. */
@@ -94,7 +103,9 @@ final class ClassInstantiator {
       if (value == null) {
         assignment.direct().invokeExact(instance, value);
       } else if (value != CompositeShape.INITIAL_VALUE) {
-        assignment.setter().invokeExact(instance, value);
+        assignment
+            .setter()
+            .invokeExact(instance, sortedLike(assignment.target().get(instance), value));
       }
     }
     return instance;
@@ -106,5 +117,21 @@ final class ClassInstantiator {
       arguments[i] = values[argumentFields[i]];
     }
     return arguments;
+  }
+
+  /** Keeps a field sorted if its initializer is a sorted collection. */
+  @SuppressWarnings("unchecked") // Both collections have the element type of the field.
+  private static Object sortedLike(@Nullable Object initial, Object value) {
+    if (initial instanceof TreeSet<?> set && value instanceof Set<?> items) {
+      Set<Object> sorted = new TreeSet<>((Comparator<Object>) set.comparator());
+      sorted.addAll(items);
+      return sorted;
+    }
+    if (initial instanceof TreeMap<?, ?> map && value instanceof Map<?, ?> entries) {
+      Map<Object, Object> sorted = new TreeMap<>((Comparator<Object>) map.comparator());
+      sorted.putAll(entries);
+      return sorted;
+    }
+    return value;
   }
 }

@@ -90,6 +90,11 @@ final class AbsentValues {
         || (owner.isPlainClass() && !owner.declaration(component).assigned());
   }
 
+  /** Returns whether a value is sent. A constructor or setter could fill a missing collection. */
+  static boolean isSent(CompositeShape owner, Object value) {
+    return !isAbsent(value) || (owner.isPlainClass() && !(value instanceof Optional<?>));
+  }
+
   /** Returns the value of a null marker, which lets a nullable component become an optional one. */
   static boolean isContainer(CompositeShape owner, int component) {
     Shape shape = owner.components().get(component).shape();

@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.UnionShape;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -145,7 +146,7 @@ public final class ContractSelfCheck {
                 + describeChange(shape, sample, decoded)
                 + " changed in a round trip through "
                 + codec.name()
-                + ". Fix: do not modify the value in the record's constructor or accessor");
+                + ". Fix: do not modify the value in a constructor or accessor");
         return false;
       }
       return true;
@@ -166,7 +167,13 @@ public final class ContractSelfCheck {
     if (shape instanceof CompositeShape composite) {
       for (int i = 0; i < composite.components().size(); i++) {
         if (!Objects.deepEquals(composite.value(sample, i), composite.value(decoded, i))) {
-          return "field " + composite.components().get(i).name();
+          CompositeShape.Component changed = composite.components().get(i);
+          Object value = composite.value(sample, i);
+          return "field "
+              + changed.name()
+              + (changed.shape() instanceof UnionShape && value != null
+                  ? " (" + value.getClass().getSimpleName() + ")"
+                  : "");
         }
       }
     }

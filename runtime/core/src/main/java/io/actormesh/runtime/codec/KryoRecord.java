@@ -56,7 +56,7 @@ class KryoRecord extends KryoValue {
     for (int i = 0; i < components.length; i++) {
       try {
         @Nullable Object value = shape.value(record, i);
-        if (value != null && !AbsentValues.isAbsent(value)) {
+        if (value != null && AbsentValues.isSent(shape, value)) {
           writeField(kryo, out, i, optional[i] ? ((Optional<?>) value).orElseThrow() : value);
           count++;
         } else if (value == null && AbsentValues.marksNull(shape, i)) {

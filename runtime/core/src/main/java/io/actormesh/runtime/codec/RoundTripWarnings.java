@@ -3,11 +3,16 @@ package io.actormesh.runtime.codec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -21,6 +26,7 @@ public final class RoundTripWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(RoundTripWarnings.class);
   private static final String BACK_REFERENCE = "com.fasterxml.jackson.annotation.JsonBackReference";
   private static final int ROUNDS = 3;
+  private static final int LARGE_SAMPLE = 100_003;
 
   /** A problem of a type, and its fix. */
   public record Warning(String problem, String fix) {}
@@ -29,7 +35,8 @@ public final class RoundTripWarnings {
 
   /** Checks a message or a reply for what {@link ContractSelfCheck} cannot find with samples. */
   public static Stream<Warning> ofMessage(Shape shape) {
-    return composites(shape).flatMap(RoundTripWarnings::backReferences);
+    return composites(shape)
+        .flatMap(part -> Stream.concat(backReferences(part), changedScalars(part)));
   }
 
   /** Checks a stored type and all types that it contains. */
@@ -64,6 +71,44 @@ public final class RoundTripWarnings {
                         + shape.components().get(i).name()
                         + " is a back reference, and a value with a cycle can be neither sent nor stored",
                     "Declare the field transient, and set it in the constructor or setter of its parent."));
+  }
+
+  /** Finds a conversion that applies only to large values, or that reaches a transient field. */
+  private static Stream<Warning> changedScalars(CompositeShape shape) {
+    Supplier<Object> samples = () -> new SampleValues(LARGE_SAMPLE).value(shape);
+    return ContractSelfCheck.trySample(
+            () -> {
+              Object sample = samples.get();
+              Object twin = samples.get();
+              Object copy =
+                  shape.restore(
+                      IntStream.range(0, shape.components().size())
+                          .mapToObj(i -> shape.value(sample, i))
+                          .toArray());
+              // A field that differs in the twin does not depend on the values.
+              return Stream.of(shape.rawType().getDeclaredFields())
+                  .filter(
+                      field ->
+                          !Modifier.isStatic(field.getModifiers())
+                              && isEqual(field, sample, twin)
+                              && !isEqual(field, sample, copy))
+                  .toList();
+            })
+        .stream()
+        .flatMap(List::stream)
+        .map(
+            field ->
+                new Warning(
+                    shape + "." + field.getName() + " changes when a value is sent or recovered",
+                    "Convert the value in a static factory method, not in the constructor."));
+  }
+
+  private static boolean isEqual(Field field, Object first, Object second) {
+    try {
+      return field.trySetAccessible() && Objects.equals(field.get(first), field.get(second));
+    } catch (IllegalAccessException e) {
+      return false;
+    }
   }
 
   private static Optional<Warning> changedValue(CompositeShape shape) {

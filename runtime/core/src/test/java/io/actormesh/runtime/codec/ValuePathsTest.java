@@ -97,6 +97,7 @@ class ValuePathsTest {
   }
 
   static final class Hashing {
+    final Set<Integer> sorted = new TreeSet<>(Set.of(2, 1));
     private int secret;
 
     public void setSecret(int secret) {
@@ -139,7 +140,13 @@ class ValuePathsTest {
     @JsonBackReference public @Nullable Faulty order;
   }
 
-  record Faulty(Cents cents, Future future, List<Line> lines) {}
+  record Fee(long cents) {
+    Fee {
+      cents -= cents >= 10_000 ? 500 : 0;
+    }
+  }
+
+  record Faulty(Fee fee, Cents cents, Future future, List<Line> lines) {}
 
   private final Random random = new Random(1);
 
@@ -174,9 +181,11 @@ class ValuePathsTest {
   private All all() {
     Hashing hashing = new Hashing();
     hashing.setSecret(random.nextInt());
+    Appending appending = new Appending(new ArrayList<>(), Set.of(random.nextInt(9), -1));
+    appending.history.removeIf(any -> random.nextBoolean());
     return new All(
         common(),
-        new Appending(new ArrayList<>(), Set.of(random.nextInt(9), -1)),
+        appending,
         hashing,
         orNull(Optional.ofNullable(orNull("n"))),
         "a😀b".substring(random.nextInt(3), 2 + random.nextInt(3)),
@@ -203,6 +212,7 @@ class ValuePathsTest {
       for (Object copy : copies) {
         assertThat(copy).usingRecursiveComparison().isEqualTo(value);
         assertThat(((All) copy).appending().sorted).isInstanceOf(TreeSet.class);
+        assertThat(((All) copy).hashing().sorted).isInstanceOf(TreeSet.class);
       }
     }
   }
@@ -237,6 +247,7 @@ class ValuePathsTest {
         .contains(
             "Line.order is a back reference",
             "field amount changes",
+            "Fee.cents changes",
             "Future rejects a time in the past");
   }
 }
