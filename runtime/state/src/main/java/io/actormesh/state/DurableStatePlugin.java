@@ -39,7 +39,8 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
             new PooledStatements(jdbc.db()),
             new SqlTemplate(
                 system.settings().config().getConfig("jdbc-durable-state-store.tables"),
-                List.of("durable_state")));
+                List.of("durable_state")),
+            jdbc.profile().getClass().getName().equals(Database.POSTGRESQL.profile()));
   }
 
   /** Returns the store that all behaviors use, including behaviors written with the Java DSL. */

@@ -1,75 +1,101 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
-import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.concurrent.duration.Deadline;
+import scala.jdk.javaapi.DurationConverters;
 
 /**
- * The writes of durable state on this node that are in flight or have failed. Either may still
- * commit, so a recovery waits for it. Thread-safe.
+ * Makes the recovery of a durable state wait for a write that may still commit. A probe for the key
+ * is a write itself, so it runs only shortly after a failure, or while the table has an old open
+ * write of any node. Thread-safe.
  */
 final class UnresolvedStates {
-  private static final int MAX_FAILED = 100_000;
+  private static final ExecutionContext DIRECT = ExecutionContext.parasitic$.MODULE$;
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+
+  /** The time after which a check is certain to count a failed write as old. */
+  private static final Duration FAILURE_WINDOW = Duration.ofSeconds(2);
+
+  private static final String OLD_WRITE =
+      "SELECT 1 FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE relation = to_regclass(?)"
+          + " AND mode = 'RowExclusiveLock' AND coalesce(xact_start < now() - INTERVAL '1 s', true)";
 
   /** An insert waits for an open insert or update of the same key. It is always rolled back. */
   private static final String PROBE =
       "INSERT INTO {durable_state} ({globalOffset}, {persistenceId}, {revision}, {statePayload},"
           + " {stateSerId}, {stateTimestamp}) VALUES (0, ?, 0, '', 0, 0) ON CONFLICT DO NOTHING";
 
-  private final Map<String, Future<?>> writes = new ConcurrentHashMap<>();
+  private final Map<String, Future<?>> inFlight = new ConcurrentHashMap<>();
   private final PooledStatements statements;
-  private final String probeSql;
+  private final SqlTemplate tables;
+  private final boolean postgres;
+  private CompletableFuture<Boolean> suspect = CompletableFuture.completedFuture(false);
+  private Deadline nextCheck = Deadline.now();
 
-  /** Whether a failed write was not recorded, so that every recovery has to check the database. */
-  private volatile boolean overflowed;
-
-  UnresolvedStates(PooledStatements statements, SqlTemplate tables) {
+  UnresolvedStates(PooledStatements statements, SqlTemplate tables, boolean postgres) {
     this.statements = statements;
-    this.probeSql = tables.expand(PROBE);
+    this.tables = tables;
+    this.postgres = postgres;
   }
 
   <T> Future<T> track(String id, Future<T> write) {
-    writes.put(id, write);
-    return write.transform(
-        outcome -> {
-          if (outcome.isFailure() && writes.size() > MAX_FAILED) {
-            overflowed = true;
-          }
-          if (outcome.isSuccess() || overflowed) {
-            writes.remove(id, write);
-          }
-          return outcome;
-        },
-        ExecutionContext.parasitic$.MODULE$);
+    Future<T> recorded =
+        write.transform(
+            outcome -> {
+              if (outcome.isFailure()) {
+                setSuspect(CompletableFuture.completedFuture(true), FAILURE_WINDOW);
+              }
+              return outcome;
+            },
+            DIRECT);
+    inFlight.put(id, recorded);
+    recorded.onComplete(outcome -> inFlight.remove(id, recorded), DIRECT);
+    return recorded;
   }
 
   /** Returns a future that succeeds when no earlier write can change an actor's state. */
   Future<Boolean> resolve(String id) {
-    Future<?> write = writes.get(id);
-    if (write == null) {
-      return overflowed ? probe(id) : Future.successful(true);
+    return inFlight
+        .getOrDefault(id, Future.unit())
+        .transformWith(
+            ended ->
+                postgres
+                    ? PooledStatements.asScala(
+                        isSuspect()
+                            .thenCompose(
+                                open -> open ? probe(id) : CompletableFuture.completedFuture(true)))
+                    : Future.successful(true),
+            DIRECT);
+  }
+
+  private synchronized CompletableFuture<Boolean> isSuspect() {
+    if (nextCheck.isOverdue() || suspect.isCompletedExceptionally()) {
+      setSuspect(
+          statements.run(
+              connection -> Jdbc.exists(connection, OLD_WRITE, tables.expand("{durable_state}"))),
+          CHECK_INTERVAL);
     }
-    return write
-        .transformWith(ended -> probe(id), ExecutionContext.parasitic$.MODULE$)
-        .map(resolved -> writes.remove(id, write), ExecutionContext.parasitic$.MODULE$);
+    return suspect;
   }
 
-  private Future<Boolean> probe(String id) {
-    return PooledStatements.asScala(
-        statements.run(
-            connection ->
-                !connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
-                    || Connections.inTransaction(
-                        connection, transaction -> probe(transaction, id))));
+  private synchronized void setSuspect(CompletableFuture<Boolean> value, Duration validity) {
+    suspect = value;
+    nextCheck = DurationConverters.toScala(validity).fromNow();
   }
 
-  private boolean probe(Connection transaction, String id) throws SQLException {
-    Jdbc.execute(transaction, "SET LOCAL lock_timeout = '500ms'");
-    Jdbc.update(transaction, probeSql, id);
-    transaction.rollback();
-    return true;
+  private CompletableFuture<Boolean> probe(String id) {
+    PooledStatements.Work<Boolean> probe =
+        transaction -> {
+          Jdbc.execute(transaction, "SET LOCAL lock_timeout = '500ms'");
+          Jdbc.update(transaction, tables.expand(PROBE), id);
+          transaction.rollback();
+          return true;
+        };
+    return statements.run(connection -> Connections.inTransaction(connection, probe));
   }
 }

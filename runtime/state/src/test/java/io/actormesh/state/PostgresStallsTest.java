@@ -92,6 +92,9 @@ class PostgresStallsTest {
       server.execute("alter role shop set synchronous_commit = on");
       try (MeshCluster mesh = start(server.settings())) {
         List<ServiceContract<Wallet.Command>> services = List.of(EVENTS, STATES);
+        // The first use of a sequence is a commit of its own, which would stall instead of the
+        // write.
+        services.forEach(service -> get(book(mesh.client(service), "bob", "", 1)));
         setStandby(server, "absent");
         assertThat(
                 services.stream()
@@ -108,7 +111,7 @@ class PostgresStallsTest {
                         >= 2);
 
         for (ServiceContract<Wallet.Command> service : services) {
-          await().atMost(30, SECONDS).until(() -> Stages.succeeds(show(mesh, service, "bob")));
+          await().atMost(30, SECONDS).until(() -> Stages.succeeds(show(mesh, service, "eve")));
           assertThat(failure(show(mesh, service, "ann")).code())
               .isEqualTo(FailureCode.STATE_UNAVAILABLE);
         }
