@@ -44,8 +44,11 @@ final class ConsumerErasure {
           && PendingKeys.first(connection, consumer, consumer.source().keyOf(id)).isPresent()) {
         return Optional.of(
             problem
-                + "has pending events of this key. Try again when they are delivered, or skip them"
-                + " with 'meshctl consumers skip'");
+                + (consumer.name().equals(handled.consumer())
+                    ? "can erase only after the key's last event, but later events exist. Skip"
+                        + " this event with 'meshctl consumers skip', and erase the key afterward"
+                    : "has pending events of this key. Try again when they are delivered, or skip"
+                        + " them with 'meshctl consumers skip'"));
       }
     }
     return Optional.empty();

@@ -35,8 +35,11 @@ final class DeliveryFailures {
   private static final String PAGE =
       PendingKeys.SELECT + FAILED + " AND entity_key > ? ORDER BY entity_key, last_number LIMIT ?";
 
+  /** The statement keeps {@link DeliveryFailure#REEVALUATE}, which is also due. */
   private static final String RETRY_ALL =
-      "UPDATE actormesh_pending SET next_attempt = 0 WHERE " + FAILED;
+      "UPDATE actormesh_pending SET next_attempt = CASE next_attempt WHEN 1 THEN 1 ELSE 0 END"
+          + " WHERE "
+          + FAILED;
 
   private DeliveryFailures() {}
 

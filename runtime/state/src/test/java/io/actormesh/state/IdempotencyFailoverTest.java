@@ -53,7 +53,7 @@ class IdempotencyFailoverTest {
       MeshFailure failure = failure(lost);
       assertThat(failure.code()).isEqualTo(FailureCode.REPLY_LOST);
       assertThat(failure.started()).isEqualTo(Started.YES);
-      assertThat(get(delivery)).isNull();
+      assertThat(failure(delivery).code()).isEqualTo(FailureCode.REPLY_LOST);
       assertThat(get(rerun)).isEqualTo(5);
       assertThat(ids).map(id -> Purses.balance(caller, id)).containsOnly(5L);
       assertThat(Purse.runs(committed)).hasValue(1);

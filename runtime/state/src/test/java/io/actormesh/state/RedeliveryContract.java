@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -343,5 +344,38 @@ abstract class RedeliveryContract extends ScriptedConsumer {
     assertThat(operate("script/resume").statusCode()).isEqualTo(200);
 
     assertThat(settled().balance()).isEqualTo(214);
+  }
+
+  @Test
+  void explicitKeyTakesOverAnUnnamedCall() {
+    deliver(failingAfter(books("unnamed", 5)), books("key", 5));
+
+    assertThat(settled().balance()).isEqualTo(5);
+  }
+
+  @Test
+  void namingAPendingCallToAStatelessServiceParksTheKey() {
+    deliver(
+        failingAfter(books("teller", 5)),
+        clients -> book(clients.client(TELLER).step("pay"), id, "", 5));
+
+    awaitParked("script", "Remove the name");
+    assertThat(wallet().balance()).isEqualTo(5);
+  }
+
+  @Test
+  void rejectionThatTheHandlerCompensatedAndRethrewIsReplayed() {
+    Attempt pay =
+        clients ->
+            books("step", -50)
+                .apply(clients)
+                .exceptionallyCompose(
+                    rejection ->
+                        books("step", 100)
+                            .apply(clients)
+                            .thenCompose(refunded -> CompletableFuture.failedFuture(rejection)));
+    deliver(pay, pay, clients -> completedFuture(true));
+
+    assertThat(settled().balance()).isEqualTo(100);
   }
 }

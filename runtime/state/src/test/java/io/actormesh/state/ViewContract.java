@@ -99,7 +99,7 @@ abstract class ViewContract extends ViewQueryContract {
 
   @Test
   void valueThatCannotBeStoredParksOnlyItsKey() {
-    Map<String, String> labels = Map.of("nul", "a\0b", "long", "é".repeat(800));
+    Map<String, String> labels = Map.of("huge", "é".repeat(140_000));
     labels.forEach((key, label) -> Item.persist(mesh(), key, new Put("bad", label, 1L)));
     Row longest = put("x".repeat(190), new Put("bad", incompressible(1400), 1L));
 
@@ -107,17 +107,15 @@ abstract class ViewContract extends ViewQueryContract {
     await()
         .atMost(30, SECONDS)
         .untilAsserted(
-            () ->
-                assertThat(ViewAdmin.parked(mesh(), Item.VIEW))
-                    .contains("The field label contains the character NUL")
-                    .contains("The field label has 1600 bytes"));
-    MeshFailure behind = Stages.failure(items().awaiting("nul", Duration.ofMillis(50)).get("nul"));
+            () -> assertThat(ViewAdmin.parked(mesh(), Item.VIEW)).contains("at most 262144"));
+    MeshFailure behind =
+        Stages.failure(items().awaiting("huge", Duration.ofMillis(50)).get("huge"));
     assertThat(behind.code()).isEqualTo(FailureCode.VIEW_BEHIND);
-    assertThat(behind).hasMessageContainingAll("events 1 to 1", "'nul'", "50 ms", "fails");
+    assertThat(behind).hasMessageContainingAll("events 1 to 1", "'huge'", "50 ms", "fails");
 
     labels.keySet().forEach(key -> get(mesh().entities("item").erase(key)));
-    assertThat(Item.current(items(), "nul")).isEqualTo(Optional.empty());
-    assertThat(put("nul", Item.put("repaired")).puts()).isEqualTo(1);
+    assertThat(Item.current(items(), "huge")).isEqualTo(Optional.empty());
+    assertThat(put("huge", Item.put("repaired")).puts()).isEqualTo(1);
   }
 
   private static String incompressible(int length) {

@@ -30,6 +30,7 @@ public final class DeliveryScope implements DeliveryContext {
   private final Map<String, TargetCalls> targets = new HashMap<>();
   private final List<ScopedCall> failed = new ArrayList<>();
   private final List<CompletionStage<?>> applied = new ArrayList<>();
+  private int calls;
   private @Nullable String id;
   private @Nullable ScopedCall last;
   private @Nullable MeshFailure conflict;
@@ -122,6 +123,7 @@ public final class DeliveryScope implements DeliveryContext {
 
   /** Records the position of a new call. */
   public synchronized void add(ScopedCall call) {
+    calls++;
     unidentified.computeIfAbsent(call.operation, any -> new ArrayList<>()).add(call);
   }
 
@@ -164,6 +166,7 @@ public final class DeliveryScope implements DeliveryContext {
     call.error = received;
     call.unanswered =
         failure.code() != FailureCode.REJECTED && failure.code() != FailureCode.REPLY_LOST;
+    call.callsBefore = calls;
     failed.add(call);
     if (conflict == null
         && call.explicitKey == null
@@ -181,6 +184,11 @@ public final class DeliveryScope implements DeliveryContext {
 
   synchronized boolean isApplied(CompletionStage<?> result) {
     return applied.contains(result);
+  }
+
+  /** Returns whether the handler has made a call, such as a refund, after a failure. */
+  synchronized boolean hasActedOn(ScopedCall failure) {
+    return calls > failure.callsBefore;
   }
 
   synchronized List<ScopedCall> failed() {

@@ -11,6 +11,8 @@ package io.actormesh.runtime.replay;
  * @param position the number that this call has, or would have without its step name, among the
  *     unnamed calls to the same operation and entity; 0 if the key alone identifies the call
  * @param occurrence the same number among the unnamed calls with the same content
+ * @param unnamedId the value that {@code deliveryId} would have if the handler's call to a
+ *     stateless service had no step name, or an empty string
  */
 public record DeliveryTag(
     String deliveryId,
@@ -20,4 +22,5 @@ public record DeliveryTag(
     boolean named,
     int position,
     int occurrence,
+    String unnamedId,
     CallContent content) {}

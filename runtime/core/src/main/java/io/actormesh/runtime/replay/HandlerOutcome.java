@@ -112,7 +112,7 @@ public final class HandlerOutcome {
     for (ScopedCall call : scope.failed()) {
       DeliveryTag tag = call.tag;
       if (tag != null && causes.contains(call.error) && !isInconclusive(call)) {
-        return DeliveryAttempt.causedBy(tag.call());
+        return scope.hasActedOn(call) ? replayed(tag) : DeliveryAttempt.causedBy(tag.call());
       }
     }
     ScopedCall last = scope.last();
@@ -130,9 +130,13 @@ public final class HandlerOutcome {
         last.error instanceof MeshFailure mesh ? mesh.detail().message() : last.error.getMessage();
     return text != null && !text.isBlank() && thrown.toString().contains(text)
         ? DeliveryAttempt.causedBy(tag.call())
-        : DeliveryAttempt.after(tag.call())
-            + " A rejection of that call is replayed. If it caused this failure, run"
-            + " 'meshctl consumers reevaluate'.";
+        : replayed(tag);
+  }
+
+  private static String replayed(DeliveryTag tag) {
+    return DeliveryAttempt.after(tag.call())
+        + " A rejection of that call is replayed, because the handler may have acted on it. To run"
+        + " the call again, use 'meshctl consumers reevaluate'.";
   }
 
   /**

@@ -24,6 +24,9 @@ public final class ScopedCall {
   /** Whether the call has failed without a reply, so that an equal call is its retry. */
   boolean unanswered;
 
+  /** The number of calls that the handler had made when it received the failure. */
+  int callsBefore;
+
   /**
    * Describes a call.
    *

@@ -11,7 +11,7 @@ import java.util.UUID;
 final class TargetCalls {
   private final DeliveryScope scope;
   private final String target;
-  private final Map<String, CallContent> named = new HashMap<>();
+  private final Map<String, ScopedCall> named = new HashMap<>();
   private final Map<String, ScopedCall> lastByContent = new HashMap<>();
   private int unnamed;
 
@@ -39,19 +39,20 @@ final class TargetCalls {
   }
 
   private void identifyNamed(ScopedCall call, int occurrence) {
-    int position = 0;
+    int position = unnamed + 1;
     String key = call.explicitKey;
     String step = call.step;
     if (key == null && requireNonNull(step).startsWith("#")) {
       int number = Integer.parseInt(step.substring(1));
       unnamed = Math.max(unnamed, number);
+      position = 0;
       key = IdempotencyKeys.forDelivery(scope.id(), number);
     } else if (key == null) {
-      position = unnamed + 1;
+
       key = IdempotencyKeys.forStep(scope.id(), DerivedIds.of(requireNonNull(step)).toString());
     }
-    CallContent first = named.putIfAbsent(key, call.content);
-    call.reusesName = first != null && !call.content.repeats(first);
+    ScopedCall first = named.putIfAbsent(key, call);
+    call.reusesName = first != null && !isSame(call, first);
     call.key = key;
     call.tag = tag(call, key, position, occurrence);
   }
@@ -67,6 +68,28 @@ final class TargetCalls {
         call.step != null || call.explicitKey != null,
         position,
         occurrence,
+        unnamedId(call, occurrence),
         call.content);
+  }
+
+  private String unnamedId(ScopedCall call, int occurrence) {
+    DeliveryTag parent = scope.parent();
+    if (call.deduplicated) {
+      return parent == null || parent.unnamedId().isEmpty()
+          ? ""
+          : DerivedIds.of(parent.unnamedId()).toString();
+    }
+    return call.step == null
+        ? ""
+        : DerivedIds.of(scope.id(), target, call.content.hashText() + " " + occurrence).toString();
+  }
+
+  /**
+   * Returns whether a call has the message of an earlier one, or retries it with the current time.
+   */
+  private static boolean isSame(ScopedCall call, ScopedCall earlier) {
+    return call.content.repeats(earlier.content)
+        && (earlier.error != null
+            || call.content.timestamps().equals(earlier.content.timestamps()));
   }
 }

@@ -45,11 +45,23 @@ final class KeyLookup {
   }
 
   CompletionStage<Match> run() {
-    KeyId id = request.entry().id();
     DeliveryTag tag = request.call().delivery();
-    if (tag != null && tag.position() > 0) {
+    if (tag == null || tag.position() == 0) {
+      return byKey();
+    }
+    if (IdempotencyKeys.isSupplied(request.key())) {
       return new StepLookup(this, service.store(), request, tag).run();
     }
+    return byKey()
+        .thenCompose(
+            match ->
+                match.first() != null
+                    ? CompletableFuture.completedFuture(match)
+                    : new StepLookup(this, service.store(), match.request(), tag).run());
+  }
+
+  private CompletionStage<Match> byKey() {
+    KeyId id = request.entry().id();
     KeyId own = request.privateId();
     return load(List.of(id, own))
         .thenApply(

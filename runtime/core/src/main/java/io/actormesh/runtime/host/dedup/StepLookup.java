@@ -33,7 +33,28 @@ record StepLookup(
     KeyLookup entries, IdempotencyStore store, KeyedRequest request, DeliveryTag tag) {
 
   CompletionStage<Match> run() {
-    return run(tag.occurrence());
+    return run(tag.occurrence()).thenCompose(this::unlessSentUnnamed);
+  }
+
+  /** Detects that the handler's call to the calling service had no name in an earlier attempt. */
+  private CompletionStage<Match> unlessSentUnnamed(Match match) {
+    if (match.first() != null
+        || tag.unnamedId().isEmpty()
+        || !IdempotencyKeys.isSupplied(request.key())) {
+      return CompletableFuture.completedFuture(match);
+    }
+    KeyId unnamed = request.idOf("", request.key().replace(tag.deliveryId(), tag.unnamedId()));
+    return entries
+        .load(List.of(unnamed))
+        .thenCompose(
+            done -> {
+              RecordedCall recorded = recordAt(unnamed);
+              return recorded == null || recorded.token() == tag.attempt().token()
+                  ? CompletableFuture.completedFuture(match)
+                  : conflict(
+                      "the handler sent the same message to the calling service without a step name"
+                          + " in an earlier attempt. Remove the name until this event is delivered");
+            });
   }
 
   private CompletionStage<Match> run(int occurrence) {
@@ -64,7 +85,7 @@ record StepLookup(
     boolean occupied = entries.get(slot) != null;
     boolean unrecorded = occupied && recordAt(slot) == null;
     if (tag.named()) {
-      return unrecorded
+      return unrecorded && IdempotencyKeys.isSupplied(request.key())
           ? conflict(
               "an earlier release has made an unnamed call for this event without recording its"
                   + " message, so this step may be its repeat. If it is, name it "

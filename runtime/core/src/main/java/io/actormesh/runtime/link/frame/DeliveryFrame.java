@@ -23,7 +23,9 @@ public final class DeliveryFrame {
     FrameFields.writeText(out, attempt.lastError());
     out.writeBoolean(attempt.forced()).writeBoolean(attempt.legacy());
     out.writeInt(tag.call()).writeBoolean(tag.nested()).writeBoolean(tag.named());
-    out.writeInt(tag.position()).writeInt(tag.occurrence()).writeBytes(tag.content().toBytes());
+    out.writeInt(tag.position()).writeInt(tag.occurrence());
+    FrameFields.writeText(out, tag.unnamedId());
+    out.writeBytes(tag.content().toBytes());
     writer.end(out, start);
   }
 
@@ -45,6 +47,7 @@ public final class DeliveryFrame {
           in.readBoolean(),
           in.readInt(),
           in.readInt(),
+          FrameFields.readText(in),
           CallContent.read(in.nioBuffer()));
     } catch (BufferUnderflowException truncated) {
       throw new LinkProtocolException(
