@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the step name, or null
  * @param type the fingerprint of {@code content}, or null to compare the call's own message
- * @param content the value that stands for a message with an encoded payload
+ * @param content the value to compare instead of a message with an encoded payload
  * @hidden
  */
 @ApiStatus.Internal

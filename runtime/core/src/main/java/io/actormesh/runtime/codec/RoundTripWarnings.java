@@ -33,7 +33,7 @@ public final class RoundTripWarnings {
 
   private RoundTripWarnings() {}
 
-  /** Checks a message or a reply for what {@link ContractSelfCheck} cannot find with samples. */
+  /** Checks a message or a reply for back references and conditional conversions. */
   public static Stream<Warning> ofMessage(Shape shape) {
     return composites(shape)
         .flatMap(part -> Stream.concat(backReferences(part), changedScalars(part)));

@@ -4,7 +4,7 @@ import java.util.HexFormat;
 
 /**
  * One attempt to deliver an event. The stored error of a failed attempt names the call that caused
- * it, which tells the next attempt whose rejection to evaluate again.
+ * it, so that the next attempt evaluates that call's rejection again.
  *
  * @param token a random number that distinguishes this attempt from all others
  * @param failures the number of recorded failures, or -1 if it is unknown

@@ -137,7 +137,7 @@ final class ColumnValues {
   }
 
   /**
-   * Returns whether a column value stands for all times before the year 1 or after the year 9999.
+   * Returns whether a column value represents all times before the year 1 or after the year 9999.
    */
   static boolean isClamped(@Nullable Object value) {
     return value instanceof TemporalAccessor time

@@ -16,7 +16,7 @@ public final class RelayedFailures {
   private RelayedFailures() {}
 
   /**
-   * Returns the failure that a reply stands for, or null if it is an ordinary reply.
+   * Returns the failure that a reply contains, or null if it is an ordinary reply.
    *
    * @param inDelivery whether the caller handles an event. Other callers receive the failure of a
    *     downstream call as a rejection

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * The labels through which a relay tells the hosts of its topic the options of the subscription.
- */
+/** The labels through which a relay publishes the options of its subscription. */
 final class RelayLabels {
   private static final String TIMEOUT = "delivery-timeout-ms";
   private static final String CONCURRENCY = "delivery-concurrency";
