@@ -114,7 +114,14 @@ final class CallFactory<C> {
       MessageFingerprint type =
           fingerprints.computeIfAbsent(
               operation, any -> new MessageFingerprint(operation.message()));
-      call.delivery = DeliveryCall.join(scope, call, type, step, explicitKey);
+      try {
+        call.delivery = DeliveryCall.join(scope, call, type, step, explicitKey);
+      } catch (IllegalArgumentException | StackOverflowError unknownSubtypeOrCycle) {
+        // Such a message can still reach a local service, but no redelivery could recognize it.
+        if (operation.deduplicated()) {
+          throw unknownSubtypeOrCycle;
+        }
+      }
     }
     if (explicitKey != null || (operation.deduplicated() && scope != null)) {
       call.idempotency = new CallIdempotency(call, explicitKey);
