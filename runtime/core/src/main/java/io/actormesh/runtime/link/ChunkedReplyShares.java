@@ -3,21 +3,22 @@ package io.actormesh.runtime.link;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
 import io.actormesh.throttle.share.SharedLimit;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the memory for a connection's unsent large replies among the operations. A burst of them
- * would otherwise close the connection, and fail the calls of all services. Confined to the event
- * loop.
+ * would otherwise close the connection, and fail the calls of all services. A reply is charged on
+ * the thread that encodes it, because replies also accumulate while the event loop is delayed.
+ * Thread-safe.
  */
 final class ChunkedReplyShares {
   private record Held(Share share, int bytes) {}
 
   private final LinkContext context;
   private final SharedLimit limit;
-  private final Map<Long, Held> byCall = new HashMap<>();
+  private final Map<Long, Held> byCall = new ConcurrentHashMap<>();
 
   ChunkedReplyShares(LinkContext context) {
     this.context = context;

@@ -15,10 +15,12 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects replies from any thread and writes them in batches to minimize flushes. The caller's
- * flow control credits bound the queue. All methods except {@link #add} run on the event loop.
+ * flow control credits bound the queue. All methods except {@link #add} and {@link #tryCharge} run
+ * on the event loop.
  */
 final class ReplyWriter {
 
@@ -66,6 +68,14 @@ final class ReplyWriter {
     if (!scheduled.get() && !DeferredWrites.defer(scheduleOnce)) {
       scheduleOnce();
     }
+  }
+
+  /** Reserves memory for an encoded reply. Returns null on success, or the call's failure. */
+  @Nullable Refusal tryCharge(ServerCall call, int bytes) {
+    if (bytes > context.limits().maxPayloadBytes()) {
+      return tooLarge(bytes);
+    }
+    return bytes > context.limits().chunkBytes() ? shares.tryAcquire(call, bytes) : null;
   }
 
   private void scheduleOnce() {
@@ -153,9 +163,7 @@ final class ReplyWriter {
     ByteBuf reply = call.takeReply();
     if (reply == null) {
       writeRefusal(call, call.refusal());
-    } else if (reply.readableBytes() > context.limits().maxPayloadBytes()) {
-      writeRefusal(call, tooLarge(reply.readableBytes()));
-      reply.release();
+
     } else {
       writeReply(call, reply);
     }
@@ -185,12 +193,7 @@ final class ReplyWriter {
     int chunk = context.limits().chunkBytes();
     int total = reply.readableBytes();
     boolean more = total > chunk;
-    Refusal overShare = more ? shares.tryAcquire(call, total) : null;
-    if (overShare != null) {
-      writeRefusal(call, overShare);
-      reply.release();
-      return;
-    }
+
     int error = call.outcome() == ServerCall.Outcome.ERROR ? FrameType.ERROR : 0;
     ByteBuf out = outbox.nextFrameBuffer();
     int start =

@@ -246,6 +246,11 @@ final class ServerCall extends InboundCall {
       encoded.release();
       return false;
     }
+    refusal = connection.tryChargeReply(this, encoded.readableBytes());
+    if (refusal != null) {
+      encoded.release();
+      return finish(Outcome.REFUSED, report);
+    }
     reply = encoded;
     return finish(error ? Outcome.ERROR : Outcome.REPLY, report);
   }

@@ -92,6 +92,10 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
     replies.add(call);
   }
 
+  @Nullable Refusal tryChargeReply(ServerCall call, int bytes) {
+    return replies.tryCharge(call, bytes);
+  }
+
   void onDuplicateCompletion() {
     context.observer().onDropped(LinkObserver.Drop.SECOND_END);
   }
