@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -35,6 +36,14 @@ final class AdminGuard {
   private static final Logger AUDIT = LoggerFactory.getLogger("actormesh.audit");
   private static final Set<String> GUARDED_SEGMENTS = Set.of("mesh", ClusterHttpRoutes.PATH);
 
+  /**
+   * The views that every reader can use, but that can contain entity keys or exception messages.
+   */
+  private static final Set<String> VIEWS_WITH_DATA = Set.of("failures", "tap", "check");
+
+  private static final AttributeKey<Boolean> SEES_DATA =
+      AttributeKey.create("sees-data", Boolean.class);
+
   private final AdminAccess access;
   private final Executor executor;
 
@@ -45,6 +54,25 @@ final class AdminGuard {
 
   /** Passes a request to {@code delegate} if it is authorized, and rejects it otherwise. */
   CompletionStage<HttpResponse> handle(
+      HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> delegate) {
+    List<String> segments = AdminRoutes.segments(request);
+    if (segments.size() < 3 || !VIEWS_WITH_DATA.contains(segments.get(2))) {
+      return authorize(request, delegate);
+    }
+    return CompletableFuture.supplyAsync(
+            () -> access.authorize(request, AdminRole.WRITE).rejection().isEmpty(), executor)
+        .thenCompose(seesData -> authorize(request.addAttribute(SEES_DATA, seesData), delegate));
+  }
+
+  /**
+   * Returns whether the client may see entity keys and exception messages, which require the write
+   * role.
+   */
+  static boolean seesData(HttpRequest request) {
+    return request.getAttribute(SEES_DATA).orElse(false);
+  }
+
+  private CompletionStage<HttpResponse> authorize(
       HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> delegate) {
     AdminRole role = requiredRole(request);
     if (!isGuarded(request) || access.allowsAnonymous(role)) {

@@ -193,7 +193,7 @@ final class AdminRoutes {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("status", state);
     body.put("reasons", reasons);
-    body.put("warnings", readiness.warnings());
+    body.put("warnings", HealthWarning.published(readiness.warnings()));
     return JsonResponses.json(status, body);
   }
 

@@ -3,9 +3,11 @@ package io.actormesh.runtime.admin;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.Decision;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A failed call, as exchanged between nodes.
@@ -78,5 +80,31 @@ public record FailureReport(
         + " after "
         + attempt.elapsed().toMillis()
         + " ms";
+  }
+
+  /** Returns a copy without the texts that can quote an entity key, a message or an exception. */
+  FailureReport withoutData() {
+    String meaning =
+        Stream.of(FailureCode.values())
+            .filter(known -> known.code().equals(code))
+            .map(known -> known.meaning() + " ")
+            .findFirst()
+            .orElse("");
+    return new FailureReport(
+        node,
+        millisAgo,
+        caller,
+        service,
+        operation,
+        code,
+        meaning + "The details require an admin token with the write role.",
+        fix,
+        started,
+        elapsedMicros,
+        traceId,
+        attempts,
+        "",
+        candidates,
+        alike);
   }
 }

@@ -1,9 +1,27 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.telemetry.LimitHolders;
+import java.util.List;
+
 /**
  * A warning that does not affect readiness.
  *
  * @param check the name of the check that raised the warning, such as {@code front-door}
  * @param reason a sentence that describes the problem
  */
-public record HealthWarning(String check, String reason) {}
+public record HealthWarning(String check, String reason) {
+
+  /** The name of the check that reports exemptions from access rules. */
+  public static final String ACCESS = "access";
+
+  /**
+   * Returns the warnings for the probes and the list of nodes, which show neither entity keys nor
+   * the gaps in access rules.
+   */
+  static List<HealthWarning> published(List<HealthWarning> warnings) {
+    return warnings.stream()
+        .filter(warning -> !warning.check.equals(ACCESS))
+        .map(warning -> new HealthWarning(warning.check, LimitHolders.withoutKey(warning.reason)))
+        .toList();
+  }
+}

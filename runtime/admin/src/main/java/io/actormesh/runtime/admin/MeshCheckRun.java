@@ -7,6 +7,7 @@ import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import io.actormesh.runtime.telemetry.LimitHolders;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +60,23 @@ final class MeshCheckRun {
    * @param services the number of services checked
    * @param findings the findings, most severe first
    */
-  record Result(int nodes, int services, List<MeshFinding> findings) {}
+  record Result(int nodes, int services, List<MeshFinding> findings) {
+    Result withoutData() {
+      return new Result(
+          nodes,
+          services,
+          findings.stream()
+              .map(
+                  each ->
+                      new MeshFinding(
+                          each.code(),
+                          each.severity(),
+                          each.about(),
+                          LimitHolders.withoutKey(each.explanation()),
+                          each.fix()))
+              .toList());
+    }
+  }
 
   CompletionStage<Result> run() {
     var unused = mesh.probeLinks();

@@ -67,11 +67,20 @@ final class MeshRoutes {
       case "graph/1" -> withStats(request, (scope, stats) -> ok(GraphPage.of(mesh, scope, stats)));
       case "openapi.json/1" -> renderAsync(() -> ok(AdminApi.document()));
       case "top/1" -> withStats(request, (scope, stats) -> ok(TopPage.of(scope, stats)));
-      case "check/1" -> meshCheck.run().thenApplyAsync(MeshRoutes::ok, executor);
+      case "check/1" ->
+          meshCheck
+              .run()
+              .thenApplyAsync(
+                  result -> ok(AdminGuard.seesData(request) ? result : result.withoutData()),
+                  executor);
       case "traffic/1" ->
           withStats(request, (scope, stats) -> ok(TrafficPage.of(mesh, scope, stats)));
       case "timeline/1" -> renderAsync(() -> ok(Map.of("events", history.timeline())));
-      case "failures/1" -> history.failures().thenApplyAsync(MeshRoutes::ok, executor);
+      case "failures/1" ->
+          history
+              .failures()
+              .thenApplyAsync(
+                  page -> ok(AdminGuard.seesData(request) ? page : page.withoutData()), executor);
       default -> CompletableFuture.completedStage(AdminRoutes.notFound(path));
     };
   }

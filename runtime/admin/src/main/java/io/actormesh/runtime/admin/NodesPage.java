@@ -54,7 +54,8 @@ record NodesPage(StatsScope scope, List<Node> nodes, List<String> missing) {
         .findFirst()
         .map(
             node -> {
-              List<HealthWarning> warnings = new ArrayList<>(node.warnings());
+              List<HealthWarning> warnings =
+                  new ArrayList<>(HealthWarning.published(node.warnings()));
               warnings.addAll(slowWarnings.getOrDefault(view.name(), List.of()));
               return new Node(view, node.links(), warnings);
             })

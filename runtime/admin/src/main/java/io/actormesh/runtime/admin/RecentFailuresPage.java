@@ -28,4 +28,9 @@ public record RecentFailuresPage(List<FailureReport> failures, List<String> miss
             .toList(),
         Stream.concat(missing.stream(), other.missing.stream()).toList());
   }
+
+  RecentFailuresPage withoutData() {
+    return new RecentFailuresPage(
+        failures.stream().map(FailureReport::withoutData).toList(), missing);
+  }
 }

@@ -6,7 +6,6 @@ import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.tap.TapBatch;
 import io.actormesh.runtime.tap.TapFilter;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -59,7 +58,11 @@ final class TapRoute {
     Source<ByteString, NotUsed> lines =
         calls
             .subscribe(filter, query.get("node").orElse(""))
-            .mapConcat(batch -> lines(batch).map(line -> prefix + line + suffix).toList())
+            .mapConcat(
+                batch ->
+                    lines(batch, AdminGuard.seesData(request))
+                        .map(line -> prefix + line + suffix)
+                        .toList())
             .map(ByteString::fromString)
             .keepAlive(KEEP_ALIVE_INTERVAL, () -> keepAlive);
     // The stream starts with a keep-alive to show the client that the tap is active.
@@ -70,12 +73,14 @@ final class TapRoute {
                 Source.single(keepAlive).concat(lines)));
   }
 
-  private static Stream<String> lines(TapBatch batch) {
+  private static Stream<String> lines(TapBatch batch, boolean withKeys) {
     Stream<Object> dropped =
         batch.dropped() == 0
             ? Stream.of()
             : Stream.of(Map.of("node", batch.node(), "dropped", batch.dropped()));
-    return Stream.concat(List.<Object>copyOf(batch.calls()).stream(), dropped).map(TapRoute::json);
+    return Stream.concat(
+            batch.calls().stream().map(call -> withKeys ? call : call.withoutEntityKey()), dropped)
+        .map(TapRoute::json);
   }
 
   private static String json(Object line) {

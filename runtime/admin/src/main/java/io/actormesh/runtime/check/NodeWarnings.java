@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 final class NodeWarnings {
 
   private static final String LIMITS = "limits: ";
+  private static final String ACCESS = "access: ";
 
   private NodeWarnings() {}
 
@@ -28,13 +29,22 @@ final class NodeWarnings {
   }
 
   private static MeshFinding finding(String node, String warning) {
+    if (warning.startsWith(ACCESS)) {
+      return new MeshFinding(
+          FindingCode.ACCESS,
+          Severity.INFO,
+          node,
+          warning.substring(ACCESS.length()),
+          "Add the rule, unless the exemption is intended.");
+    }
     return warning.startsWith(LIMITS)
         ? new MeshFinding(
             FindingCode.CAPACITY,
             Severity.INFO,
             node,
             warning.substring(LIMITS.length()),
-            "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit.")
+            "Find out why the holder's calls are slow or numerous. If they are legitimate, add"
+                + " capacity or raise the limit.")
         : new MeshFinding(
             FindingCode.WARNING,
             Severity.WARNING,

@@ -16,14 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class AccessEvaluation {
 
   private final AccessGate gate;
+  private final AccessTarget target;
   private final String service;
   private final String operation;
   private final AccessPolicy policy;
 
-  AccessEvaluation(AccessGate gate, String service, String operation, AccessPolicy policy) {
+  AccessEvaluation(AccessGate gate, AccessTarget target, AccessPolicy policy) {
     this.gate = gate;
-    this.service = service;
-    this.operation = operation;
+    this.target = target;
+    this.service = target.service();
+    this.operation = target.operation();
     this.policy = policy;
   }
 
@@ -45,7 +47,7 @@ final class AccessEvaluation {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < policy.rules().size(); i++) {
       AccessRule rule = policy.rules().get(i);
-      if (!rule.concerns(operation)) {
+      if (!target.isSelectedBy(rule)) {
         continue;
       }
       boolean matched =
@@ -107,12 +109,13 @@ final class AccessEvaluation {
    * Returns the denial that applies when no rule matches, or {@code null} if the call is allowed.
    * Three kinds of callers are exempt from {@code access.default}: ingresses, which have separate
    * access rules; mirrored calls, whose originals were already admitted; and a service that calls
-   * itself, for example to deliver reminders.
+   * itself, for example to deliver reminders. Entity management and views are exempt too.
    */
   private @Nullable AccessDenial defaultDenial(String messagePrefix, String caller, String kind) {
     if (!policy.otherwise().denies(gate.prod())
         || MeshCaller.isBuiltIn(caller)
-        || caller.equals(service)) {
+        || caller.equals(service)
+        || target.kind() == AccessTarget.Kind.STORED_DATA) {
       return null;
     }
     String setting =

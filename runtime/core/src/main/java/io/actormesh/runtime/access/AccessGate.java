@@ -58,6 +58,13 @@ public record AccessGate(
 
   /** Creates the access check for an operation that this node serves. */
   public OperationAccess of(String service, String operation) {
-    return new OperationAccess(this, service, operation);
+    return new OperationAccess(
+        this, new AccessTarget(service, operation, AccessTarget.Kind.CONTRACT));
+  }
+
+  /** Creates the access check for an operation of an external service. */
+  public OperationAccess ofExternal(String service, String operation) {
+    return new OperationAccess(
+        this, new AccessTarget(service, operation, AccessTarget.Kind.EXTERNAL));
   }
 }

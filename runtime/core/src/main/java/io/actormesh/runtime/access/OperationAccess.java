@@ -24,18 +24,16 @@ public final class OperationAccess {
   private static final int MAX_CALLERS = 1024;
 
   private final AccessGate gate;
-  private final String service;
-  private final String operation;
+  private final AccessTarget target;
   private volatile @Nullable DecisionCache cache;
 
   /** The cached decisions for one policy, by calling node and caller name. */
   private record DecisionCache(
       AccessPolicy policy, Map<CallingNode, Map<String, CallerDecision>> decisions) {}
 
-  OperationAccess(AccessGate gate, String service, String operation) {
+  OperationAccess(AccessGate gate, AccessTarget target) {
     this.gate = gate;
-    this.service = service;
-    this.operation = operation;
+    this.target = target;
   }
 
   /**
@@ -45,12 +43,16 @@ public final class OperationAccess {
    * @param policy the effective access policy
    */
   public @Nullable Refusal refusal(AccessPolicy policy, InboundCall call) {
-    CallingNode node = call.node();
+    return refusal(policy, call.node(), call.caller(), call.identity());
+  }
+
+  @Nullable Refusal refusal(
+      AccessPolicy policy, @Nullable CallingNode node, String caller, @Nullable String identity) {
     boolean trusted = node == null || !node.identity().limited();
     if (trusted && policy.rules().isEmpty() && !policy.otherwise().denies(gate.prod())) {
       return null;
     }
-    return decisionFor(policy, node, call.caller()).check(call.identity());
+    return decisionFor(policy, node, caller).check(identity);
   }
 
   /**
@@ -84,7 +86,7 @@ public final class OperationAccess {
   private CallerDecision computeDecision(DecisionCache current, CallingNode node, String caller) {
     Optional<Predicate<String>> groups = gate.groups().apply(node);
     CallerDecision decision =
-        new AccessEvaluation(gate, service, operation, current.policy())
+        new AccessEvaluation(gate, target, current.policy())
             .evaluate(node, caller, groups.orElse(group -> false));
     if (groups.isPresent()) {
       Map<CallingNode, Map<String, CallerDecision>> decisions = current.decisions();

@@ -333,4 +333,9 @@ public final class Clients implements AutoCloseable {
         new RouteDecisionSampler(environment.node().ticker()),
         environment.encoding().streams());
   }
+
+  /** Returns whether the name belongs to an external service. */
+  public boolean isExternal(String service) {
+    return externals.containsKey(service);
+  }
 }

@@ -196,7 +196,8 @@ public final class ExternalCalls {
         new CallStats(environment.observation().metrics(), service(), metricLabel),
         new RouteDecisionSampler(environment.node().ticker()),
         environment.encoding().streams(),
-        new ExternalTarget(destination.discovery(), destination.gate().of(service(), operation)));
+        new ExternalTarget(
+            destination.discovery(), destination.gate().ofExternal(service(), operation)));
   }
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */

@@ -1,9 +1,12 @@
 package io.actormesh.runtime.entity;
 
 import io.actormesh.membership.registry.ControlMessage;
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.policy.OperationNames;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to perform an {@link Entities} operation on a node that hosts the service. The class
@@ -12,6 +15,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param key the entity's key; for {@link Action#KEYS}, the last key of the previous page
  * @param name the name of a reminder, the consumer that erases a key after its event {@code from},
  *     or an empty string
+ * @param origin the caller, or null for the admin port, which has its own roles, and for a node of
+ *     an earlier release
  * @hidden
  */
 @ApiStatus.Internal
@@ -22,6 +27,7 @@ public record EntityRequest(
     String name,
     long from,
     int limit,
+    @Nullable CallOrigin origin,
     ActorRef<Reply> replyTo)
     implements ControlMessage {
 
@@ -33,7 +39,14 @@ public record EntityRequest(
     ERASE,
     REMINDERS,
     CANCEL_REMINDER,
-    RELEASE_KEYS
+    RELEASE_KEYS;
+
+    /** Returns the name of the operation in access rules. */
+    String operation() {
+      return this == KEYS || this == EVENTS || this == REMINDERS
+          ? OperationNames.READ_ENTITIES
+          : OperationNames.MANAGE_ENTITIES;
+    }
   }
 
   /** The outcome of a request. */
@@ -41,6 +54,8 @@ public record EntityRequest(
     OK,
     /** The request is invalid. */
     INVALID,
+    /** An access rule denies the request's origin. */
+    FORBIDDEN,
     /** The database or the entity's behavior failed. */
     FAILED,
     /** The key has moved, so the request must be sent to its new node. */

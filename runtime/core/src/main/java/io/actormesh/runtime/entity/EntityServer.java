@@ -1,7 +1,12 @@
 package io.actormesh.runtime.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import java.net.URLEncoder;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,6 +17,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Receives the {@link EntityRequest}s for the keyed services of this node. Thread-safe.
@@ -24,13 +31,19 @@ public final class EntityServer {
   /** The name of the server's actor, which is the same on every node. */
   static final String NAME = "actormesh-entities";
 
+  private static final Logger AUDIT = LoggerFactory.getLogger("actormesh.audit");
+
   private final Map<String, LocalEntities> services = new ConcurrentHashMap<>();
 
-  private EntityServer() {}
+  private final StoredDataAccess access;
+
+  private EntityServer(StoredDataAccess access) {
+    this.access = access;
+  }
 
   /** Starts the server. An actor system can have only one. */
-  public static EntityServer start(ActorSystem<?> system) {
-    EntityServer server = new EntityServer();
+  public static EntityServer start(ActorSystem<?> system, StoredDataAccess access) {
+    EntityServer server = new EntityServer(access);
     Behavior<EntityRequest> behavior =
         Behaviors.receive(EntityRequest.class).onAnyMessage(server::onRequest).build();
     var unused =
@@ -49,16 +62,45 @@ public final class EntityServer {
         CompletableFuture.completedStage(request)
             .thenCompose(this::serve)
             .exceptionally(EntityServer::failure)
-            .thenAccept(request.replyTo()::tell);
+            .thenAccept(
+                reply -> {
+                  audit(request, reply);
+                  request.replyTo().tell(reply);
+                });
     return Behaviors.same();
   }
 
   private CompletionStage<Reply> serve(EntityRequest request) {
     LocalEntities entities = services.get(request.service());
-    return entities == null
-        ? CompletableFuture.completedStage(
-            Reply.failure(Status.MOVED, "The node does not host the service " + request.service()))
-        : entities.serve(request);
+    if (entities == null) {
+      return CompletableFuture.completedStage(
+          Reply.failure(Status.MOVED, "The node does not host the service " + request.service()));
+    }
+    CallOrigin origin = request.origin();
+    String denial =
+        origin == null
+            ? null
+            : access.denial(request.service(), request.action().operation(), origin);
+    return denial == null
+        ? entities.serve(request)
+        : CompletableFuture.completedStage(Reply.failure(Status.FORBIDDEN, denial));
+  }
+
+  private static void audit(EntityRequest request, Reply reply) {
+    if (request.action() == EntityRequest.Action.ERASE) {
+      CallOrigin origin = request.origin();
+      AUDIT.info(
+          "who={} identity={} from={} ERASE {}/{} status={} deleted={}",
+          origin == null ? "-" : origin.caller(),
+          origin == null || origin.identity() == null
+              ? "-"
+              : URLEncoder.encode(origin.identity(), UTF_8),
+          origin == null ? "-" : origin.node(),
+          request.service(),
+          URLEncoder.encode(request.key(), UTF_8),
+          reply.status(),
+          reply.count());
+    }
   }
 
   private static Reply failure(Throwable failure) {

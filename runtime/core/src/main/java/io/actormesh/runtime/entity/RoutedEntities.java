@@ -4,9 +4,13 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.entity.EntityRequest.Action;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +26,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.pattern.Patterns;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes each entity operation to the node that owns the key, or to any node that hosts the service
@@ -49,17 +54,20 @@ public final class RoutedEntities implements Entities {
   private final Supplier<RegistrySnapshot> registry;
   private final String service;
   private final Predicate<String> defersErasure;
+  private final @Nullable Supplier<CallOrigin> origin;
 
   public RoutedEntities(
       ActorSystem<?> system, Supplier<RegistrySnapshot> registry, String service) {
-    this(system, registry, service, key -> false);
+    this(system, registry, service, key -> false, null);
   }
 
   private RoutedEntities(
       ActorSystem<?> system,
       Supplier<RegistrySnapshot> registry,
       String service,
-      Predicate<String> defersErasure) {
+      Predicate<String> defersErasure,
+      @Nullable Supplier<CallOrigin> origin) {
+    this.origin = origin;
     this.defersErasure = defersErasure;
     this.system = system;
     this.registry = registry;
@@ -91,7 +99,12 @@ public final class RoutedEntities implements Entities {
   }
 
   RoutedEntities deferring(Predicate<String> erasure) {
-    return new RoutedEntities(system, registry, service, erasure);
+    return new RoutedEntities(system, registry, service, erasure, origin);
+  }
+
+  /** Returns a copy whose requests are subject to the service's access rules. */
+  public RoutedEntities from(Supplier<CallOrigin> caller) {
+    return new RoutedEntities(system, registry, service, defersErasure, caller);
   }
 
   CompletionStage<Integer> eraseAfter(String key, String consumer, long sequenceNumber) {
@@ -119,13 +132,14 @@ public final class RoutedEntities implements Entities {
     if (problem.isPresent()) {
       return CompletableFuture.failedStage(new IllegalArgumentException(problem.get()));
     }
+    CallOrigin caller = origin == null ? null : origin.get();
     boolean needsOwner =
         action == Action.PASSIVATE || action == Action.ERASE || action == Action.RELEASE_KEYS;
     return attempt(
             needsOwner ? Optional.of(key) : Optional.empty(),
-            replyTo -> new EntityRequest(action, service, key, name, from, limit, replyTo),
+            replyTo -> new EntityRequest(action, service, key, name, from, limit, caller, replyTo),
             1)
-        .thenApply(RoutedEntities::orThrow);
+        .thenApply(reply -> orThrow(action, reply));
   }
 
   private Optional<String> validate(Action action, String key, String name, int limit) {
@@ -180,10 +194,14 @@ public final class RoutedEntities implements Entities {
         .exceptionally(timeout -> Reply.failure(Status.FAILED, timeoutMessage));
   }
 
-  private static Reply orThrow(Reply reply) {
+  private Reply orThrow(Action action, Reply reply) {
     return switch (reply.status()) {
       case OK -> reply;
       case INVALID -> throw new IllegalArgumentException(reply.problem());
+      case FORBIDDEN ->
+          throw MeshFailure.of(
+              FailureDetail.of(
+                  FailureCode.FORBIDDEN, service, action.operation(), reply.problem()));
       case FAILED, MOVED ->
           throw new IllegalStateException(reply.problem() + ". The request can be retried");
     };

@@ -478,4 +478,24 @@ public final class ConfiguredPolicies implements Policies {
       }
     }
   }
+
+  /**
+   * Returns the policy of a mesh service that has no section.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServicePolicy defaults() {
+    return config.resolve("default", Map.of()).policy();
+  }
+
+  /**
+   * Returns the current policy of a mesh service or an external service.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServicePolicy current(String service) {
+    return displayedEntry(service).current();
+  }
 }

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.policy;
 
+import io.actormesh.router.traffic.FaultRule;
+import io.actormesh.router.traffic.MirrorRule;
+import io.actormesh.router.traffic.TrafficRule;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,8 +37,35 @@ public final class HostOnlySettings {
         prospect.policy().throttle().limits().stream()
             .filter(limit -> limit.at() == CallLimit.At.SERVICE)
             .map(limit -> limit.path() + " with at = service");
-    return Stream.concat(keys, limits)
+    return Stream.concat(
+        Stream.concat(keys, limits)
+            .sorted()
+            .map(key -> key + " has no effect, because an external service has no host"),
+        misspelledOperations(prospect.policy()));
+  }
+
+  /** Finds operations that are spelled as in a contract. Only access rules accept that spelling. */
+  private static Stream<String> misspelledOperations(ServicePolicy policy) {
+    TrafficPolicy traffic = policy.traffic();
+    Stream<String> inConditions =
+        Stream.of(
+                traffic.routes().stream().map(TrafficRule::when),
+                traffic.faults().stream().map(FaultRule::when),
+                traffic.mirrors().stream().map(MirrorRule::when),
+                traffic.priorities().stream().map(PriorityRule::when),
+                policy.throttle().quotas().stream().map(QuotaRule::when),
+                policy.throttle().limits().stream().map(CallLimit::when))
+            .flatMap(matches -> matches)
+            .flatMap(match -> CallMatches.operations(match).stream());
+    return Stream.concat(policy.operations().keySet().stream(), inConditions)
+        .filter(name -> name.matches("[a-z][a-z0-9-]*"))
+        .distinct()
         .sorted()
-        .map(key -> key + " has no effect, because an external service has no host");
+        .map(
+            name ->
+                "the operation "
+                    + name
+                    + " probably matches no call (expected: an HTTP method such as DELETE, or a"
+                    + " gRPC method such as AddItem)");
   }
 }

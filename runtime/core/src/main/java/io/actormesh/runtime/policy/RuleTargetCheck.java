@@ -105,7 +105,9 @@ final class RuleTargetCheck {
     String key = AccessKeys.RULES.path();
     for (int i = 0; section.has(key) && i < rules.size(); i++) {
       for (String pattern : rules.get(i).operations()) {
-        if (operations.stream().noneMatch(name -> CallerPattern.covers(pattern, name))) {
+        if (operations.stream().noneMatch(name -> CallerPattern.covers(pattern, name))
+            && OperationNames.STORED_DATA.stream()
+                .noneMatch(name -> OperationNames.coversStoredData(pattern, name))) {
           addError(
               key + "[" + i + "].operations",
               "the contract has no operation " + pattern,

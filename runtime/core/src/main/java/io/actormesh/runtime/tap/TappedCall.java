@@ -62,4 +62,26 @@ public record TappedCall(
   private static String truncate(String text) {
     return text.length() <= MAX_BODY_LENGTH ? text : text.substring(0, MAX_BODY_LENGTH - 1) + "…";
   }
+
+  /** Returns a copy for a reader who may not see entity keys. */
+  public TappedCall withoutEntityKey() {
+    return new TappedCall(
+        at,
+        node,
+        caller,
+        identity,
+        service,
+        operation,
+        outcome,
+        endpoint,
+        attempts,
+        totalMicros,
+        queuedMicros,
+        servedMicros,
+        trace,
+        headers,
+        message,
+        reply,
+        "");
+  }
 }

@@ -74,4 +74,10 @@ public final class LimitHolders {
         holder.path(),
         holder.held());
   }
+
+  /** Removes the entity key from one of the {@link #warnings}. Other text is returned unchanged. */
+  public static String withoutKey(String warning) {
+    return warning.replaceFirst(
+        "(?s)rejecting work, and key '.*' of ", "rejecting work, and one key of ");
+  }
 }

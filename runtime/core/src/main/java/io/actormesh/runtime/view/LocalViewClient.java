@@ -9,16 +9,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The client that reads a view from this node's database.
  *
+ * @param denial supplies the reason why the current caller may not query the view, or null
  * @param sources the queried version, followed by the versions that it replaces
  */
 record LocalViewClient<R>(
     ViewReads reads,
+    Supplier<@Nullable String> denial,
     List<ViewSource<?, R>> sources,
     List<AwaitedKey.Request> awaited,
     Selection selection)
@@ -28,22 +31,26 @@ record LocalViewClient<R>(
   public ViewClient<R> awaiting(String key, Duration timeout) {
     AwaitedKey.Request added = new AwaitedKey.Request(requireNonNull(key, "key"), timeout);
     return new LocalViewClient<>(
-        reads, sources, Stream.concat(awaited.stream(), Stream.of(added)).toList(), selection);
+        reads,
+        denial,
+        sources,
+        Stream.concat(awaited.stream(), Stream.of(added)).toList(),
+        selection);
   }
 
   @Override
   public ViewQuery<R> where(String field, @Nullable Object value) {
-    return new LocalViewClient<>(reads, sources, awaited, selection.where(field, value));
+    return new LocalViewClient<>(reads, denial, sources, awaited, selection.where(field, value));
   }
 
   @Override
   public ViewQuery<R> orderBy(String field) {
-    return new LocalViewClient<>(reads, sources, awaited, selection.orderBy(field, false));
+    return new LocalViewClient<>(reads, denial, sources, awaited, selection.orderBy(field, false));
   }
 
   @Override
   public ViewQuery<R> orderByDescending(String field) {
-    return new LocalViewClient<>(reads, sources, awaited, selection.orderBy(field, true));
+    return new LocalViewClient<>(reads, denial, sources, awaited, selection.orderBy(field, true));
   }
 
   @Override
@@ -88,6 +95,10 @@ record LocalViewClient<R>(
   }
 
   private <T> CompletionStage<T> read(Function<ViewSource<?, R>, T> query) {
+    String denied = denial.get();
+    if (denied != null) {
+      return CompletableFuture.failedFuture(ViewFailures.forbidden(denied));
+    }
     List<AwaitedKey> keys = awaited.stream().map(AwaitedKey::new).toList();
     Duration maxWait =
         awaited.stream()

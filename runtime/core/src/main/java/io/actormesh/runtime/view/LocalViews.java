@@ -1,7 +1,10 @@
 package io.actormesh.runtime.view;
 
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.policy.OperationNames;
 import io.actormesh.runtime.state.StateDatabase;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -147,13 +150,19 @@ public final class LocalViews {
   }
 
   /**
-   * Returns the client of a view.
+   * Returns a client of a view, whose queries are subject to the access rules of the view's source.
    *
    * @throws IllegalArgumentException if this node does not declare the view
    */
-  public <R> ViewClient<R> client(View<R> view) {
+  public <R> ViewClient<R> client(
+      View<R> view, StoredDataAccess access, Supplier<CallOrigin> origin) {
+    String service = view.table().service();
     return new LocalViewClient<>(
-        reads, ViewSource.allOf(view, this::stateOf), List.of(), Selection.ALL);
+        reads,
+        () -> access.denial(service, OperationNames.READ_VIEWS, origin.get()),
+        ViewSource.allOf(view, this::stateOf),
+        List.of(),
+        Selection.ALL);
   }
 
   private ViewState stateOf(View<?> view) {

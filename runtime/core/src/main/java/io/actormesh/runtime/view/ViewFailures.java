@@ -16,6 +16,10 @@ final class ViewFailures {
     return of(FailureCode.VIEW_UNAVAILABLE, message);
   }
 
+  static MeshFailure forbidden(String message) {
+    return of(FailureCode.FORBIDDEN, message);
+  }
+
   static MeshFailure behind(String message) {
     return of(FailureCode.VIEW_BEHIND, message);
   }

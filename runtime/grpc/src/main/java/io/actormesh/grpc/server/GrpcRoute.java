@@ -4,6 +4,8 @@ import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -29,7 +31,13 @@ record GrpcRoute(
 
   /** Creates the route of a public, idempotent method that calls no service. */
   static GrpcRoute builtIn(IngressContext context, String path, Consumer<GrpcCall> handler) {
-    return new GrpcRoute(context, label(path), "", "", true, null, handler);
+    GuardedRequest request = GuardedRequest.of(new GuardedRoute("POST", path, "", ""));
+    AccessRules rules = context.accessRules();
+    RouteAccess guard =
+        path.startsWith("/" + HealthService.NAME)
+            ? rules.ofInfrastructure(request)
+            : rules.ofPublic(request);
+    return new GrpcRoute(context, label(path), "", "", true, guard, handler);
   }
 
   static String label(String path) {

@@ -4,6 +4,7 @@ import io.actormesh.grpc.schema.ServiceSchema;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,7 +14,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the {@code .proto} file of a service. Like {@code /openapi.json}, it is public. */
+/**
+ * Serves the {@code .proto} file of a service. Like {@code /openapi.json}, it is public unless a
+ * rule denies it.
+ */
 record ProtoFileRoute(ServiceSchema<?> schema) implements AttachedRoute {
 
   String path() {
@@ -27,7 +31,7 @@ record ProtoFileRoute(ServiceSchema<?> schema) implements AttachedRoute {
 
   @Override
   public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
-    return null;
+    return rules.ofPublic(GuardedRequest.of(request));
   }
 
   @Override

@@ -6,11 +6,16 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.link.OperationKey;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -90,6 +95,37 @@ public final class AttachedRequest {
   /** Returns the priority that the client requested, or null if it may not or did not set one. */
   public @Nullable Priority priority() {
     return priority;
+  }
+
+  /**
+   * Attributes the request to a call from another cluster, in limits, the access log and spans.
+   *
+   * @throws InvalidRequestException if the operation has reached its share of the concurrency limit
+   */
+  public void setRemoteCall(String cluster, OperationKey key, @Nullable String identity) {
+    exchange.cluster = cluster;
+    exchange.remoteCall = key;
+    exchange.identity = identity;
+    if (exchange.permit != null) {
+      releasePermit();
+      acquirePermit();
+    }
+  }
+
+  /**
+   * Applies the access rules of an equivalent request, which is known only from the decoded
+   * message.
+   *
+   * @throws InvalidRequestException if they deny the client
+   */
+  public void authorizeAs(GuardedRequest equivalent) {
+    AuthenticatedCaller caller =
+        exchange.caller == null ? AuthenticatedCaller.ANONYMOUS : exchange.caller;
+    if (!context.accessRules().of(equivalent).allows(caller)) {
+      context.wiring().observer().onRejected(CredentialRejection.FORBIDDEN.label());
+      throw new InvalidRequestException(
+          ProblemDetails.of(FailureCode.FORBIDDEN, CredentialRejection.FORBIDDEN.message()));
+    }
   }
 
   /** Sets the entity key of the call. */

@@ -65,7 +65,12 @@ public interface AttachedRoute {
    * service/operation}.
    */
   default @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
-    return rules.of(GuardedRequest.of(request), service(), operation());
+    return rules.of(GuardedRequest.of(request, service(), operation()));
+  }
+
+  /** Returns whether the {@code Authorization} header is meant for the ingress. */
+  default boolean verifiesAuthorization() {
+    return true;
   }
 
   /**

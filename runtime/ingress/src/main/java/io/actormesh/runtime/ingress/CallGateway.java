@@ -96,4 +96,9 @@ public interface CallGateway {
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
     return Map.of();
   }
+
+  /** Returns whether the name belongs to an external service. */
+  default boolean isExternal(String service) {
+    return false;
+  }
 }

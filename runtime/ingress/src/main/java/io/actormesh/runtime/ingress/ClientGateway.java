@@ -59,4 +59,9 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
     return clients.client(contract).explain(operation, message, options).toMap();
   }
+
+  @Override
+  public boolean isExternal(String service) {
+    return clients.isExternal(service);
+  }
 }

@@ -4,6 +4,7 @@ import io.actormesh.runtime.codec.mapping.MappingCheck;
 import io.actormesh.runtime.codec.mapping.MappingProblem;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
@@ -14,6 +15,7 @@ import io.actormesh.runtime.ingress.route.RouteStream;
 import io.actormesh.runtime.ingress.route.RouteTemplate;
 import io.actormesh.runtime.ingress.route.SseComponents;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,5 +156,12 @@ public final class ExposedService<C> {
         query,
         RequestMapping.DEFAULT,
         ResponseMapping.DEFAULT);
+  }
+
+  /** Returns the routes of the services as access rules see them. */
+  public static List<GuardedRoute> guardedRoutes(Collection<? extends ExposedService<?>> services) {
+    return services.stream()
+        .flatMap(service -> service.routes().stream().map(Route::guarded))
+        .toList();
   }
 }

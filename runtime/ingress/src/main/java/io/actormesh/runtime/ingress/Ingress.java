@@ -5,9 +5,8 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
-import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.Authenticator;
-import io.actormesh.runtime.ingress.auth.GuardedRoute;
+import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
@@ -310,9 +309,9 @@ public final class Ingress {
       boolean applicationRoutes,
       List<ProxyRouteSettings> proxied) {
     List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
-    List<GuardedRoute> routes = new ArrayList<>();
-    services.forEach(service -> service.routes().forEach(route -> routes.add(route.guarded())));
-    findings.addAll(new AccessRules(security).findings(routes, applicationRoutes, proxied));
+    findings.addAll(
+        new RuleFindings(security, ExposedService.guardedRoutes(services), applicationRoutes)
+            .errors(proxied));
     return findings;
   }
 

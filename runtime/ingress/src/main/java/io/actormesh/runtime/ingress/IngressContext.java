@@ -44,7 +44,7 @@ public final class IngressContext {
     this.settings = settings;
     this.wiring = wiring;
     this.services = List.copyOf(services);
-    this.accessRules = new AccessRules(settings.security());
+    this.accessRules = new AccessRules(settings.security(), ExposedService.guardedRoutes(services));
     this.completion = completion;
     this.bodies = bodies;
     this.streams = streams;

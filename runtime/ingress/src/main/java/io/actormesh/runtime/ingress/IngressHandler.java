@@ -125,7 +125,7 @@ final class IngressHandler {
       }
       StaticPage page = pages.find(request);
       if (page != null) {
-        return discardBodyAndRespond(exchange, completion.page(exchange, page));
+        return serve(exchange, page);
       }
       // Route and authorize before reading the body, so that the client does not upload a body for
       // a request that is rejected.
@@ -140,7 +140,7 @@ final class IngressHandler {
         return call(exchange, application.route(status == 405 ? unmatched : null));
       }
       CompletionStage<?> pending =
-          authorizer == null ? null : authorizer.authorize(exchange, match.route());
+          authorizer == null ? null : authorizer.authorize(exchange, match);
       return pending == null
           ? call(exchange, match, match.route())
           : pending
@@ -149,6 +149,16 @@ final class IngressHandler {
     } catch (Throwable failure) {
       return reject(exchange, failure);
     }
+  }
+
+  private CompletionStage<HttpResponse> serve(RequestExchange exchange, StaticPage page) {
+    CompletionStage<?> pending = authorizer == null ? null : authorizer.authorize(exchange);
+    return pending == null
+        ? discardBodyAndRespond(exchange, completion.page(exchange, page))
+        : pending
+            .thenCompose(
+                ignored -> discardBodyAndRespond(exchange, completion.page(exchange, page)))
+            .exceptionallyCompose(failure -> reject(exchange, failure));
   }
 
   /**

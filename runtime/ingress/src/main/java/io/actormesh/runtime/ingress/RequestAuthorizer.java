@@ -7,16 +7,18 @@ import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RequestCredentials;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteTable;
 import java.util.IdentityHashMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,8 @@ final class RequestAuthorizer {
   private final AccessRules rules;
   private final BrowserTokens browserTokens;
   private final IngressObserver observer;
+
+  /** The rules of the routes whose requests all have the same rules. */
   private final IdentityHashMap<Route<?>, RouteAccess> access = new IdentityHashMap<>();
 
   RequestAuthorizer(
@@ -37,11 +41,13 @@ final class RequestAuthorizer {
       IngressSecurity security,
       RouteTable routes,
       IngressObserver observer) {
-    this.rules = new AccessRules(security);
+    this.rules = new AccessRules(security, ExposedService.guardedRoutes(routes.services()));
     this.browserTokens = new BrowserTokens(security);
     this.authenticator = authenticator;
     this.observer = observer;
-    routes.all().forEach(route -> access.put(route, rules.of(route.guarded())));
+    routes.all().stream()
+        .filter(route -> !rules.dependOnRequest(route.guarded()))
+        .forEach(route -> access.put(route, rules.of(GuardedRequest.of(route.guarded()))));
   }
 
   /**
@@ -51,26 +57,44 @@ final class RequestAuthorizer {
    *     the request is authorized, or fails with an {@link InvalidRequestException}
    * @throws InvalidRequestException if the request is rejected immediately
    */
-  @Nullable CompletionStage<?> authorize(RequestExchange exchange, Route<?> route) {
-    return authorize(exchange, route, access.get(route), authenticate(exchange, route));
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange, RouteMatch match) {
+    Route<?> route = match.route();
+    RouteAccess applicable = access.get(route);
+    if (applicable == null) {
+      String method =
+          exchange.request.method() == HttpMethods.HEAD ? "HEAD" : route.method().name();
+      applicable =
+          rules.of(
+              GuardedRequest.of(route.guarded(), method, route.template().expand(match.values())));
+    }
+    return authorize(exchange, route, applicable, authenticate(exchange, route));
+  }
+
+  /**
+   * Authorizes a request for a built-in page, like {@link #authorize(RequestExchange, RouteMatch)}.
+   */
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange) {
+    RouteAccess applicable = rules.ofPublic(GuardedRequest.of(exchange.request));
+    return applicable == null
+        ? null
+        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
   }
 
   /**
    * Authenticates and authorizes a request to an attached route, like {@link
-   * #authorize(RequestExchange, Route)}. Only credentials in headers are accepted.
+   * #authorize(RequestExchange, RouteMatch)}. Only credentials in headers are accepted.
    */
   @Nullable CompletionStage<?> authorize(RequestExchange exchange, AttachedRoute route) {
     RouteAccess applicable = route.access(rules, exchange.request);
     return applicable == null
         ? null
-        : authorize(
-            exchange, null, applicable, authenticator.check(extractCredentials(exchange.request)));
+        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
   }
 
   private @Nullable CompletionStage<?> authorize(
       RequestExchange exchange,
       @Nullable Route<?> route,
-      @Nullable RouteAccess applicable,
+      RouteAccess applicable,
       AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
@@ -86,7 +110,7 @@ final class RequestAuthorizer {
   }
 
   private AuthenticationResult authenticate(RequestExchange exchange, Route<?> route) {
-    AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange.request));
+    AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange));
     return route.isStreaming() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
         ? browserTokens
             .find(exchange, route)
@@ -98,7 +122,7 @@ final class RequestAuthorizer {
   private void handleResult(
       RequestExchange exchange,
       @Nullable Route<?> route,
-      @Nullable RouteAccess applicable,
+      RouteAccess applicable,
       AuthenticationResult result) {
     if (result instanceof AuthenticationResult.Identified known) {
       checkAccess(exchange, route, applicable, known.caller());
@@ -112,13 +136,13 @@ final class RequestAuthorizer {
   private void checkAccess(
       RequestExchange exchange,
       @Nullable Route<?> route,
-      @Nullable RouteAccess applicable,
+      RouteAccess applicable,
       AuthenticatedCaller caller) {
     if (caller.authenticated()) {
       exchange.identity = caller.identity();
       exchange.caller = caller;
     }
-    if (applicable == null || !applicable.allows(caller)) {
+    if (!applicable.allows(caller)) {
       boolean couldAuthenticate = !authenticator.challenges().isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;
       boolean streaming = route != null && route.isStreaming();
@@ -161,12 +185,13 @@ final class RequestAuthorizer {
     };
   }
 
-  private RequestCredentials extractCredentials(HttpRequest request) {
+  private RequestCredentials extractCredentials(RequestExchange exchange) {
+    boolean verify = exchange.attached == null || exchange.attached.verifiesAuthorization();
     String apiKey = null;
     String authorization = null;
     boolean repeated = false;
-    for (HttpHeader header : request.getHeaders()) {
-      if (header.lowercaseName().equals("authorization")) {
+    for (HttpHeader header : exchange.request.getHeaders()) {
+      if (verify && header.lowercaseName().equals("authorization")) {
         repeated |= authorization != null;
         authorization = header.value();
       } else if (header.lowercaseName().equalsIgnoreCase(authenticator.apiKeyHeader())) {

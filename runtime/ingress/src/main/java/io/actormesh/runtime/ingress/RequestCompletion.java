@@ -77,7 +77,7 @@ public final class RequestCompletion {
     this.replies = new ReplyResponses(messages, settings.security().limits().response());
     this.limiter = limiter;
     this.ticker = wiring.ticker();
-    this.serviceErrors = new ServiceErrors(ticker);
+    this.serviceErrors = new ServiceErrors(ticker, wiring.gateway()::isExternal);
     this.sharedClientWarning = new SharedClientWarning(ticker.nowNanos());
     this.gateway = wiring.gateway();
     this.observer = wiring.observer();

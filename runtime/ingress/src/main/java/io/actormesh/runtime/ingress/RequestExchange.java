@@ -21,6 +21,7 @@ import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.limit.HttpResource;
+import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
 import java.net.InetAddress;
@@ -83,6 +84,12 @@ public final class RequestExchange implements Claimant {
 
   /** The matched route if it is not a generated route; otherwise null. */
   @Nullable AttachedRoute attached;
+
+  /** The operation that another cluster calls, or null. It is known once the body has been read. */
+  @Nullable OperationKey remoteCall;
+
+  /** The name of the calling cluster, or null. */
+  @Nullable String cluster;
 
   /** The problem that is reported to a gRPC client, or null if the request has not failed. */
   volatile @Nullable ProblemDetails grpcProblem;
@@ -174,7 +181,7 @@ public final class RequestExchange implements Claimant {
 
   @Override
   public Object operationHolder() {
-    if (route != null || isGrpc()) {
+    if (route != null || remoteCall != null || isGrpc()) {
       return operation();
     }
     return HttpResource.of(operation().isEmpty() ? request.method().value() : operation(), path());
@@ -216,6 +223,9 @@ public final class RequestExchange implements Claimant {
     if (route != null) {
       return route.contract().name();
     }
+    if (remoteCall != null) {
+      return remoteCall.service();
+    }
     return attached == null ? "" : attached.service();
   }
 
@@ -223,6 +233,9 @@ public final class RequestExchange implements Claimant {
   String operation() {
     if (route != null) {
       return route.operation().name();
+    }
+    if (remoteCall != null) {
+      return remoteCall.operation();
     }
     return attached == null ? "" : attached.operation();
   }

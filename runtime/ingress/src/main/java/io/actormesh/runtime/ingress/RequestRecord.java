@@ -188,6 +188,7 @@ final class RequestRecord {
   private AccessLogRecord.Called callFields() {
     String service = exchange.service();
     return new AccessLogRecord.Called(
+        exchange.cluster,
         service.isEmpty() ? null : service,
         exchange.operation().isEmpty() ? null : exchange.operation(),
         report.priority() == null ? null : report.priority().name().toLowerCase(Locale.ROOT),

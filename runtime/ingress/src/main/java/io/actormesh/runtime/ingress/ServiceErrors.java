@@ -6,12 +6,14 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.throttle.Gcra;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the text of unexpected exceptions out of responses, because it can contain data, SQL and
- * host names. Callers inside the mesh, the access log and spans still receive the text.
+ * Keeps the text of unexpected exceptions and of connection failures out of responses, because it
+ * can contain data, SQL and host names. Callers inside the mesh, the access log and spans still
+ * receive the text.
  */
 final class ServiceErrors {
 
@@ -23,9 +25,11 @@ final class ServiceErrors {
   private static final long LOG_BURST_NANOS = 100 * LOG_INTERVAL_NANOS;
 
   private final Ticker ticker;
+  private final Predicate<String> external;
   private final AtomicLong nextLineNanos;
 
-  ServiceErrors(Ticker ticker) {
+  ServiceErrors(Ticker ticker, Predicate<String> external) {
+    this.external = external;
     this.ticker = ticker;
     this.nextLineNanos = new AtomicLong(ticker.nowNanos());
   }
@@ -34,32 +38,41 @@ final class ServiceErrors {
    * Returns the problem of a failed call or reply stream as the client may see it. If the detail
    * can quote an exception, it is logged with the request ID and replaced.
    */
-  ProblemDetails redact(ProblemDetails problem, String requestId) {
-    FailureCode code = problem.code();
+  ProblemDetails redact(ProblemDetails failure, String requestId) {
+    FailureCode code = failure.code();
+    // The endpoints of external services and of other clusters are named by their addresses.
+    boolean hasAddresses =
+        external.test(failure.service())
+            || failure.attempts().stream()
+                .anyMatch(attempt -> attempt.endpoint().matches(".*:\\d+"));
+    ProblemDetails problem = hasAddresses ? failure.withoutEndpoints() : failure;
     return switch (code) {
-      case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL -> {
-        if (!tryAcquireLine()) {
-          yield problem.withDetail(
-              code.meaning() + " See the node's log for the causes of similar failures.");
-        }
-        LOG.warn(
-            "Request {} to {}/{} failed with {}: {}",
-            requestId,
-            problem.service(),
-            problem.operation(),
-            code.code(),
-            problem.detail());
-        yield problem.withDetail(
-            code.meaning()
-                + " For the cause, search the node's log for request ID "
-                + requestId
-                + ".");
-      }
+      case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL ->
+          logAndHide(problem, requestId);
+      case NO_ROUTE, ENDPOINT_LOST, NO_CREDIT, NOT_SERIALIZABLE, ARGUMENT_FAILED, CANCELLED ->
+          hasAddresses ? logAndHide(problem, requestId) : problem;
       // The serving node logs this failure. A line per request would flood the log in an outage.
       case STATE_UNAVAILABLE ->
           problem.withDetail(code.meaning() + " See the serving node's log for the cause.");
       default -> problem;
     };
+  }
+
+  private ProblemDetails logAndHide(ProblemDetails problem, String requestId) {
+    FailureCode code = problem.code();
+    if (!tryAcquireLine()) {
+      return problem.withDetail(
+          code.meaning() + " See the node's log for the causes of similar failures.");
+    }
+    LOG.warn(
+        "Request {} to {}/{} failed with {}: {}",
+        requestId,
+        problem.service(),
+        problem.operation(),
+        code.code(),
+        problem.detail());
+    return problem.withDetail(
+        code.meaning() + " For the cause, search the node's log for request ID " + requestId + ".");
   }
 
   private boolean tryAcquireLine() {

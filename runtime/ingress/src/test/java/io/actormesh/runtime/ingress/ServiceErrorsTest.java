@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ServiceErrorsTest {
 
   private final ManualTicker ticker = new ManualTicker();
-  private final ServiceErrors errors = new ServiceErrors(ticker);
+  private final ServiceErrors errors = new ServiceErrors(ticker, service -> false);
 
   @Test
   void logsABurstAndThenTenFailuresPerSecond() {

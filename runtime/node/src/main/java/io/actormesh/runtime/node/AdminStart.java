@@ -10,6 +10,7 @@ import io.actormesh.runtime.admin.AdminServer;
 import io.actormesh.runtime.admin.DrainOrders;
 import io.actormesh.runtime.admin.FailureReport;
 import io.actormesh.runtime.admin.FailureReports;
+import io.actormesh.runtime.admin.HealthWarning;
 import io.actormesh.runtime.admin.NodeStats;
 import io.actormesh.runtime.admin.PeerNode;
 import io.actormesh.runtime.admin.ReadinessChecks;
@@ -80,6 +81,7 @@ final class AdminStart implements AdminPort {
     checks.addWarningSource("cluster", node.membership()::warnings);
     checks.addWarningSource("services", node.hosting().planned()::warnings);
     checks.addWarningSource("external", node.externals()::warnings);
+    checks.addWarningSource(HealthWarning.ACCESS, () -> AccessExemptions.of(node.plan()));
     checks.addWarningSource("consul", registrations::warnings);
     checks.addWarningSource("remote-clusters", node.remoteClusters()::warnings);
     Optional<ServerTls> tls = startTls();

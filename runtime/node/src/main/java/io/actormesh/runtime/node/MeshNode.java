@@ -68,12 +68,12 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
 
   @Override
   public <R> ViewClient<R> view(View<R> view) {
-    return parts.views().client(view);
+    return parts.clientsOf(parts.name()).view(view);
   }
 
   @Override
   public Entities entities(String service) {
-    return parts.entities(service);
+    return parts.clientsOf(parts.name()).entities(service);
   }
 
   /**

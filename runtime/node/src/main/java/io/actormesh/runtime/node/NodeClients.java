@@ -1,10 +1,13 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.node.keyed.NodeReminders;
@@ -31,8 +34,9 @@ public record NodeClients(
     Clients clients,
     Externals externals,
     NodeReminders reminders,
-    Function<String, Entities> entities,
-    Supplier<LocalViews> views) {
+    Function<String, RoutedEntities> entities,
+    Supplier<LocalViews> views,
+    StoredDataAccess access) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify
@@ -87,12 +91,16 @@ public record NodeClients(
 
     @Override
     public <R> ViewClient<R> view(View<R> view) {
-      return node.views().get().client(view);
+      return node.views().get().client(view, node.access(), origin());
+    }
+
+    private Supplier<CallOrigin> origin() {
+      return node.access().origin(service, delivery == null ? null : delivery.parent());
     }
 
     @Override
     public Entities entities(String name) {
-      Entities entities = node.entities().apply(name);
+      Entities entities = node.entities().apply(name).from(origin());
       return delivery == null ? entities : delivery.decorator().apply(entities);
     }
 

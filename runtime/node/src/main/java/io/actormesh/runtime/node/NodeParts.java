@@ -274,4 +274,9 @@ final class NodeParts {
   Entities entities(String service) {
     return services.entities(service);
   }
+
+  /** Returns the clients that identify themselves as the given caller. */
+  ServiceClients clientsOf(String caller) {
+    return services.clientsOf(caller);
+  }
 }

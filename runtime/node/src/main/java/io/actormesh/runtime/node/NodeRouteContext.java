@@ -9,8 +9,6 @@ import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -18,10 +16,16 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class NodeRouteContext implements RouteContext {
 
   private final NodeParts node;
-  private final Map<ServiceContract<?>, ServiceClient<?>> clients = new ConcurrentHashMap<>();
+
+  /**
+   * The clients always identify themselves as the ingress, so that a call that has lost the
+   * request's context does not get the permissions of the node.
+   */
+  private final ServiceClients clients;
 
   private NodeRouteContext(NodeParts node) {
     this.node = node;
+    this.clients = node.clientsOf(MeshCaller.ingress(node.name()));
   }
 
   /** Creates the application's Pekko HTTP routes. */
@@ -45,29 +49,22 @@ final class NodeRouteContext implements RouteContext {
   }
 
   @Override
-  @SuppressWarnings(
-      "unchecked") // Each client is cached under the contract that it was created for.
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    // The client always identifies itself as the ingress, so that a call that has lost the
-    // request's
-    // context does not get the permissions of the node.
-    return (ServiceClient<C>)
-        clients.computeIfAbsent(
-            contract, ignored -> node.clients().client(contract, MeshCaller.ingress(node.name())));
+    return clients.client(contract);
   }
 
   @Override
   public ExternalClient external(String service) {
-    return node.externals().client(service);
+    return clients.external(service);
   }
 
   @Override
   public <R> ViewClient<R> view(View<R> view) {
-    return node.views().client(view);
+    return clients.view(view);
   }
 
   @Override
   public Entities entities(String service) {
-    return node.entities(service);
+    return clients.entities(service);
   }
 }

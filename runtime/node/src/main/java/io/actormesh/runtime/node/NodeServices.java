@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -35,9 +36,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The components that call and host services on a node. Thread-safe. */
 final class NodeServices {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeServices.class);
 
   private final QuotaNode quotas;
   private final OwnGroups groups;
@@ -51,7 +56,8 @@ final class NodeServices {
   private final NodePersistence persistence;
   private final NodeConsumers consumers;
   private final NodeViews views;
-  private final Function<String, Entities> entities;
+  private final Function<String, RoutedEntities> entities;
+  private final NodeClients nodeClients;
   private final ServiceHosting hosting;
 
   /**
@@ -79,6 +85,7 @@ final class NodeServices {
     this.externals =
         started.add("external services", externals(plan, node, network, clients), Externals::close);
     externals.start();
+    AccessExemptions.of(plan).forEach(exemption -> LOG.warn("{}", exemption));
     NodeReminders reminders =
         started.add(
             "reminder store",
@@ -91,7 +98,14 @@ final class NodeServices {
     this.persistence =
         new NodePersistence(
             node.actors(), plan, network.host(), reminders, node::schedule, state::isLeaving);
-    NodeClients nodeClients = new NodeClients(clients, externals, reminders, entities, this::views);
+    this.nodeClients =
+        new NodeClients(
+            clients,
+            externals,
+            reminders,
+            entities,
+            this::views,
+            new StoredDataAccess(network.accessGate(), plan.policies()));
     this.consumers =
         started.add(
             "event consumers",
@@ -305,5 +319,9 @@ final class NodeServices {
 
   Entities entities(String service) {
     return entities.apply(service);
+  }
+
+  ServiceClients clientsOf(String caller) {
+    return nodeClients.forService(caller);
   }
 }

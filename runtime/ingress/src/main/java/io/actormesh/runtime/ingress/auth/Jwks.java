@@ -12,9 +12,13 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The public signing keys of a token issuer. Immutable. */
@@ -40,7 +44,7 @@ final class Jwks {
    * Creates a key set from the given keys, keeping only those that support at least one of the
    * algorithms.
    *
-   * @throws KeySourceException if there are no such keys or more than 100
+   * @throws KeySourceException if there are more than 100 such keys
    */
   static Jwks of(JWKSet set, Set<String> algorithms) throws KeySourceException {
     List<Signer> signers = new ArrayList<>();
@@ -55,17 +59,39 @@ final class Jwks {
       }
     }
     long keys = signers.stream().map(Signer::verifier).distinct().count();
-    if (keys == 0 || keys > MAX_KEYS) {
+    if (keys > MAX_KEYS) {
       throw new KeySourceException(
           "Invalid number of keys that support "
               + algorithms
               + ": "
               + keys
-              + " (expected: 1 to "
+              + " (expected: at most "
               + MAX_KEYS
               + ")");
     }
     return new Jwks(List.copyOf(signers));
+  }
+
+  /** Parses a key set, and skips the keys that are invalid or unsupported (RFC 7517, section 5). */
+  static JWKSet parse(String json) throws ParseException {
+    List<Object> members = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
+    if (members == null) {
+      throw new ParseException("The member \"keys\" is missing", 0);
+    }
+    return new JWKSet(members.stream().flatMap(Jwks::parseKey).toList());
+  }
+
+  @SuppressWarnings("unchecked") // The keys of a JSON object are strings.
+  private static Stream<JWK> parseKey(Object member) {
+    try {
+      return Stream.of(JWK.parse((Map<String, Object>) member));
+    } catch (ParseException | RuntimeException unusable) {
+      return Stream.empty();
+    }
+  }
+
+  boolean isEmpty() {
+    return signers.isEmpty();
   }
 
   /** Returns whether any key matches the algorithm and key ID in the token's header. */

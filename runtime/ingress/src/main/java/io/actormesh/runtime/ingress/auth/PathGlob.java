@@ -7,6 +7,10 @@ package io.actormesh.runtime.ingress.auth;
  */
 record PathGlob(String pattern) {
 
+  private static final char END = 0;
+  private static final char PARAMETER_START = 1;
+  private static final char PARAMETER_REST = 2;
+
   boolean matches(String path) {
     // ends[i] is true if the part of the pattern read so far matches the first i characters.
     boolean[] ends = new boolean[path.length() + 1];
@@ -53,5 +57,47 @@ record PathGlob(String pattern) {
     }
     ends[0] = false;
     return any;
+  }
+
+  /** Returns whether some path matches both this pattern and a route's template. */
+  boolean overlaps(String template) {
+    String own = expand(pattern);
+    String other = expand(template);
+    // reached[i][j] is true if one text matches the first i and the first j symbols of the
+    // patterns.
+    boolean[][] reached = new boolean[own.length() + 1][other.length() + 1];
+    reached[0][0] = true;
+    for (int i = 0; i < own.length(); i++) {
+      for (int j = 0; j < other.length(); j++) {
+        if (reached[i][j]) {
+          char a = own.charAt(i);
+          char b = other.charAt(j);
+          reached[i + 1][j] |= repeats(a);
+          reached[i][j + 1] |= repeats(b);
+          reached[repeats(a) ? i : i + 1][repeats(b) ? j : j + 1] |= covers(a, b) || covers(b, a);
+        }
+      }
+    }
+    return reached[own.length()][other.length()];
+  }
+
+  /**
+   * Replaces each parameter with one symbol for its first character and one for the rest, and marks
+   * the end.
+   */
+  private static String expand(String text) {
+    return text.replaceAll("\\{[^}]*}", "" + PARAMETER_START + PARAMETER_REST) + END;
+  }
+
+  private static boolean repeats(char symbol) {
+    return symbol == '*' || symbol == PARAMETER_REST;
+  }
+
+  private static boolean covers(char symbol, char other) {
+    return switch (symbol) {
+      case '*' -> other != END;
+      case PARAMETER_START, PARAMETER_REST -> other != END && other != '/';
+      default -> symbol == other;
+    };
   }
 }

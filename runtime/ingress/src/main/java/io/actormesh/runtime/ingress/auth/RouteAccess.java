@@ -5,26 +5,24 @@ import java.util.List;
 /** The access rules that apply to one route. Immutable. */
 public final class RouteAccess {
 
-  record Step(boolean allow, List<CallerPattern> callers) {}
-
-  private final List<Step> steps;
+  private final List<RouteRule> rules;
   private final boolean allowByDefault;
   private final boolean authenticationRequired;
 
   /** Further rules, each of which must also allow a caller. */
   private final List<RouteAccess> others;
 
-  RouteAccess(List<Step> steps, boolean allowByDefault, boolean authenticationRequired) {
-    this(steps, allowByDefault, authenticationRequired, List.of());
+  RouteAccess(List<RouteRule> rules, boolean allowByDefault, boolean authenticationRequired) {
+    this(rules, allowByDefault, authenticationRequired, List.of());
   }
 
   RouteAccess(
-      List<Step> steps,
+      List<RouteRule> rules,
       boolean allowByDefault,
       boolean authenticationRequired,
       List<RouteAccess> others) {
     this.others = others;
-    this.steps = steps;
+    this.rules = rules;
     this.allowByDefault = allowByDefault;
     this.authenticationRequired = authenticationRequired;
   }
@@ -39,9 +37,9 @@ public final class RouteAccess {
         return false;
       }
     }
-    for (Step step : steps) {
-      if (CallerPattern.anyMatches(step.callers(), caller)) {
-        return step.allow();
+    for (RouteRule rule : rules) {
+      if (CallerPattern.anyMatches(rule.callers(), caller)) {
+        return rule.allow();
       }
     }
     return allowByDefault && (caller.authenticated() || !authenticationRequired);

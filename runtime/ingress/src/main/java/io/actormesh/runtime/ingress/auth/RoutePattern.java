@@ -1,92 +1,153 @@
 package io.actormesh.runtime.ingress.auth;
 
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.policy.OperationNames;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A pattern that selects the routes to which an access rule applies. It has the form {@code GET
+ * A pattern that selects the requests to which an access rule applies. It has the form {@code GET
  * /orders/*}, {@code /orders/*} (any method) or {@code service/operation}, where {@code *} matches
- * any text.
+ * any text. Immutable.
  */
-record RoutePattern(String text, Pattern method, Pattern target, PathGlob path, boolean byPath) {
+final class RoutePattern {
 
+  /** The methods that a pattern can name. Any other name is reported as a typo. */
   private static final List<String> METHODS =
-      List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "CONNECT");
+      List.of(
+          ("GET HEAD POST PUT PATCH DELETE OPTIONS TRACE CONNECT QUERY PURGE BAN PROPFIND PROPPATCH"
+                  + " MKCOL MKCALENDAR COPY MOVE LOCK UNLOCK REPORT SEARCH ACL LINK UNLINK")
+              .split(" "));
 
-  static RoutePattern of(String text) {
+  private final String text;
+  private final boolean byPath;
+  private final Pattern method;
+  private final Pattern target;
+  private final Pattern foldedTarget;
+  private final PathGlob path;
+  private final PathGlob foldedPath;
+
+  /**
+   * Whether the pattern quotes a declared template with its parameters. Among the routes of
+   * contracts, it then selects only that template: {@code /users/{id}} does not open or close the
+   * separate route {@code /users/me}.
+   */
+  private final boolean namesTemplate;
+
+  RoutePattern(String text, Collection<GuardedRoute> routes) {
     int space = text.indexOf(' ');
-    String method = space < 0 ? "*" : text.substring(0, space);
-    String target = text.substring(space + 1).strip();
-    boolean byPath = space >= 0 || target.startsWith("/");
-    return new RoutePattern(text, glob(method), glob(target), new PathGlob(target), byPath);
+    String rest = text.substring(space + 1).strip();
+    int operation = rest.indexOf('/') + 1;
+    this.text = text;
+    this.byPath = space >= 0 || rest.startsWith("/");
+    this.method = glob(space < 0 ? "*" : text.substring(0, space));
+    this.target = glob(rest);
+    this.foldedTarget =
+        glob(rest.substring(0, operation) + OperationNames.fold(rest.substring(operation)));
+    this.path = new PathGlob(rest);
+    this.foldedPath = new PathGlob(ProxiedPath.foldCase(rest));
+    this.namesTemplate = rest.contains("{") && routes.stream().anyMatch(this::matchesDeclaration);
   }
 
-  boolean matches(GuardedRoute route) {
+  String text() {
+    return text;
+  }
+
+  boolean byPath() {
+    return byPath;
+  }
+
+  /**
+   * Returns whether the pattern selects a request.
+   *
+   * @param allow whether the pattern belongs to an allow rule, for which normalization never grants
+   *     access
+   */
+  boolean matches(GuardedRequest request, boolean allow) {
+    if (!byPath) {
+      return matchesOperation(request.service(), request.operation(), request.proxied() != null);
+    }
+    GuardedRoute route = request.route();
+    if (route != null && (namesTemplate || matchesDeclaration(route))) {
+      return matchesDeclaration(route);
+    }
+    return matchesMethod(request.method())
+        && (allow ? path.matches(request.path()) : matchesAnyPath(request));
+  }
+
+  private boolean matchesAnyPath(GuardedRequest request) {
+    String normalized = request.normalizedPath();
+    ProxiedPath proxied = request.proxied();
+    // A contract's route /orders is not below /orders/*, whereas a server may treat it as that
+    // directory.
+    return path.matches(request.path())
+        || path.matches(normalized)
+        || (request.route() == null && !normalized.equals("/") && path.matches(normalized + '/'))
+        || (proxied != null
+            && (proxied.ambiguous() || proxied.aliases().stream().anyMatch(foldedPath::matches)));
+  }
+
+  /** Returns whether the method matches. GET routes serve HEAD requests, so GET covers HEAD. */
+  private boolean matchesMethod(String name) {
+    return method.matcher(name).matches()
+        || (name.equals("HEAD") && method.matcher("GET").matches());
+  }
+
+  private boolean matchesOperation(String service, String operation, boolean external) {
+    return target.matcher(service + "/" + operation).matches()
+        || (external
+            && OperationNames.ofExternal(operation).stream()
+                .anyMatch(name -> foldedTarget.matcher(service + "/" + name).matches()));
+  }
+
+  /** Returns whether the pattern matches the template or the operation of a route as text. */
+  boolean matchesDeclaration(GuardedRoute route) {
     String name = byPath ? route.template() : route.service() + "/" + route.operation();
     return method.matcher(route.method()).matches() && target.matcher(name).matches();
   }
 
-  /**
-   * Returns whether this pattern matches a request to the application's Pekko HTTP routes. A
-   * pattern for GET also matches HEAD, because GET routes serve HEAD requests.
-   */
-  boolean matches(String requestMethod, String requestPath) {
-    return matchesSomePath(requestMethod) && (!byPath || path.matches(requestPath));
+  /** Returns whether the pattern may select some requests to a route, but not all of them. */
+  boolean dependsOnRequest(GuardedRoute route) {
+    return !namesTemplate && overlapsOnly(route);
   }
 
-  /** Returns whether this pattern matches a request with the given method and a suitable path. */
-  boolean matchesSomePath(String requestMethod) {
-    if (!byPath) {
-      return matchesEveryOperation();
-    }
-    return method.matcher(requestMethod).matches()
-        || (requestMethod.equals("HEAD") && method.matcher("GET").matches());
+  /** Returns whether the pattern would match requests to a route if it did not name another one. */
+  boolean skips(GuardedRoute route) {
+    return namesTemplate && overlapsOnly(route);
   }
 
-  /** Returns the pattern for paths that {@link ProxiedPath#foldCase} has converted. */
-  RoutePattern foldCase() {
-    return new RoutePattern(
-        text, method, target, new PathGlob(ProxiedPath.foldCase(path.pattern())), byPath);
+  private boolean overlapsOnly(GuardedRoute route) {
+    return byPath
+        && !matchesDeclaration(route)
+        && matchesMethod(route.method().equals("GET") ? "HEAD" : route.method())
+        && path.overlaps(route.template());
   }
 
-  /** Returns whether this pattern has the form {@code service/operation} and matches the names. */
-  boolean matchesOperation(String service, String operation) {
-    return !byPath && target.matcher(service + "/" + operation).matches();
+  /** Returns whether the path or operation consists only of wildcards and slashes. */
+  boolean isCatchAll() {
+    return path.pattern().chars().allMatch(c -> c == '*' || c == '/');
   }
 
   /** Returns whether this pattern can match a request to the application's Pekko HTTP routes. */
   boolean mayMatchRequests() {
     if (!byPath) {
-      return matchesEveryOperation();
+      return matchesOperation("", "", false);
     }
-    String pathText = text.substring(text.indexOf(' ') + 1).strip();
-    return (pathText.startsWith("/") || pathText.startsWith("*"))
-        && METHODS.stream().anyMatch(name -> method.matcher(name).matches());
+    return (path.pattern().startsWith("/") || path.pattern().startsWith("*"))
+        && METHODS.stream().anyMatch(this::matchesMethod);
   }
 
   /** Returns whether this pattern can match a request of a proxy route. */
   boolean mayMatch(ProxyRouteSettings route) {
-    if (!byPath) {
-      int slash = text.indexOf('/');
-      return route.grpc()
-          ? glob(slash < 0 ? text : text.substring(0, slash)).matcher(route.service()).matches()
-              && (slash > 0 || text.endsWith("*"))
-          : METHODS.stream().anyMatch(name -> matchesOperation(route.service(), name));
+    if (byPath) {
+      return mayMatchRequests() && (path.overlaps(route.prefix()) || path.overlaps(route.label()));
     }
-    String pathText = text.substring(text.indexOf(' ') + 1).strip();
-    String literal = pathText.split("[*{]", 2)[0];
-    boolean overlaps =
-        (literal + '/').startsWith(route.prefix() + '/')
-            || (literal.length() < pathText.length() && route.prefix().startsWith(literal));
-    return overlaps && mayMatchRequests();
-  }
-
-  /** Returns whether the pattern has only wildcards for both the service and the operation. */
-  private boolean matchesEveryOperation() {
-    return target.matcher("/").matches();
+    return route.grpc()
+        ? path.overlaps(route.service() + "/*")
+        : METHODS.stream().anyMatch(name -> matchesOperation(route.service(), name, true));
   }
 
   private static Pattern glob(String text) {

@@ -8,11 +8,12 @@ import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.jwk.source.URLBasedJWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
 import java.io.IOException;
 import java.net.MalformedURLException;
+import java.net.URL;
+import java.text.ParseException;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,10 +54,10 @@ final class SigningKeys {
     this.settings = settings;
     this.blocking = blocking;
     long timeToLive = settings.refresh().toMillis();
-    JWKSetSource<SecurityContext> url =
-        new URLBasedJWKSetSource<>(settings.keys().toURL(), new JwksRetriever(settings, clock));
+
     this.source =
-        JWKSourceBuilder.create(new PublishingSource(url))
+        JWKSourceBuilder.create(
+                new PublishingSource(settings.keys().toURL(), new JwksRetriever(settings, clock)))
             .cache(timeToLive, Math.min(timeToLive, settings.timeout().toMillis()))
             .refreshAheadCache(false)
             .rateLimited(Math.min(settings.cooldown().toMillis(), timeToLive - 1))
@@ -68,8 +69,17 @@ final class SigningKeys {
     return current;
   }
 
-  /** Returns a warning if the last download failed. */
+  /** Returns a warning if the last download failed or has no usable key. */
   Optional<String> warning() {
+    Jwks keys = current;
+    if (failure == null && keys != null && keys.isEmpty()) {
+      return Optional.of(
+          "The key set at "
+              + settings.keys()
+              + " has no key that supports "
+              + settings.algorithms()
+              + ", so all tokens are rejected.");
+    }
     String effect =
         current == null
             ? "requests with tokens are rejected with status 503"
@@ -124,10 +134,12 @@ final class SigningKeys {
    */
   private final class PublishingSource implements JWKSetSource<SecurityContext> {
 
-    private final JWKSetSource<SecurityContext> url;
+    private final URL url;
+    private final JwksRetriever retriever;
 
-    PublishingSource(JWKSetSource<SecurityContext> url) {
+    PublishingSource(URL url, JwksRetriever retriever) {
       this.url = url;
+      this.retriever = retriever;
     }
 
     @Override
@@ -135,23 +147,22 @@ final class SigningKeys {
         JWKSetCacheRefreshEvaluator evaluator, long nowMillis, SecurityContext context)
         throws KeySourceException {
       try {
-        JWKSet downloaded = url.getJWKSet(evaluator, nowMillis, context);
+        JWKSet downloaded = Jwks.parse(retriever.retrieveResource(url).getContent());
         current = Jwks.of(downloaded, settings.algorithms());
         if (failure != null) {
           LOG.info("The key set at {} is available again", settings.keys());
         }
         failure = null;
+        warning().ifPresent(text -> LOG.warn("{}", text));
         return downloaded;
-      } catch (KeySourceException | RuntimeException e) {
+      } catch (IOException | ParseException | KeySourceException | RuntimeException e) {
         failure = String.valueOf(e.getMessage());
         warning().ifPresent(text -> LOG.warn("{}", text));
-        throw e;
+        throw new KeySourceException(e);
       }
     }
 
     @Override
-    public void close() throws IOException {
-      url.close();
-    }
+    public void close() {}
   }
 }

@@ -5,6 +5,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -32,10 +33,22 @@ record ClusterStreamRoute(
     return "POST " + ClusterProtocol.STREAM_PATH;
   }
 
-  /** Returns null, because the client certificate replaces the ingress's authentication. */
+  /**
+   * Returns only the rules that name this route, because the client certificate replaces the
+   * ingress's authentication.
+   */
   @Override
   public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
-    return null;
+    return rules.ofInfrastructure(GuardedRequest.of(request));
+  }
+
+  /**
+   * Returns true, because the calling node decides on a retry from the failure and not from its
+   * status.
+   */
+  @Override
+  public boolean isIdempotent(HttpRequest request) {
+    return true;
   }
 
   @Override

@@ -84,6 +84,7 @@ final class ExportedOperation<C> {
       ByteBuf payload,
       @Nullable Source<Object, NotUsed> argument,
       AttachedRequest request) {
+    request.setRemoteCall(cluster, call.key(), call.identity());
     int payloadBytes = payload.readableBytes();
     C message = decode(codec(call.key()), payload, argument);
     // The call path fails a call whose deadline has already expired.

@@ -23,6 +23,7 @@ public enum AccessLogField {
   STARTED(
       "started",
       "for a failure, whether the service started processing the call: `no`, `maybe` or `yes`"),
+  CLUSTER("cluster", "the name of the remote cluster that made the call, if any"),
   SERVICE("service", "the name of the called service"),
   OPERATION("operation", "the name of the called operation"),
   PRIORITY("priority", "the priority of the call"),

@@ -111,6 +111,7 @@ final class AccessLogFormat {
   }
 
   private void writeCall(AccessLogRecord.Called called) throws IOException {
+    writeString(AccessLogField.CLUSTER, called.cluster());
     writeString(SERVICE, called.service());
     writeString(OPERATION, called.operation());
     writeString(PRIORITY, called.priority());

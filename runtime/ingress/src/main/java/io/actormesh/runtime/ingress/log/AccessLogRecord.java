@@ -36,13 +36,14 @@ public record AccessLogRecord(
 
   /** The fields that describe the service call made for the request. */
   public record Called(
+      @Nullable String cluster,
       @Nullable String service,
       @Nullable String operation,
       @Nullable String priority,
       @Nullable String endpoint,
       int attempts) {
 
-    public static final Called NOTHING = new Called(null, null, null, null, -1);
+    public static final Called NOTHING = new Called(null, null, null, null, null, -1);
   }
 
   /** The durations of the request and its phases, in microseconds. */

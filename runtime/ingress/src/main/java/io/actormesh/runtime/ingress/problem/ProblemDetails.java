@@ -106,6 +106,16 @@ public record ProblemDetails(
     return with(builder -> builder.detail = newDetail);
   }
 
+  /** Returns a copy whose attempts name the service instead of their endpoints. */
+  public ProblemDetails withoutEndpoints() {
+    return with(
+        builder ->
+            builder.attempts =
+                attempts.stream()
+                    .map(each -> new Attempt(service, each.elapsed(), each.code(), each.started()))
+                    .toList());
+  }
+
   public ProblemDetails path(String jsonPath) {
     return with(builder -> builder.path = jsonPath);
   }

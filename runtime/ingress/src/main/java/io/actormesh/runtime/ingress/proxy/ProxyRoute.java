@@ -11,6 +11,7 @@ import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.IngressWiring;
 import io.actormesh.runtime.ingress.RequestExchange;
 import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.policy.SessionPolicy;
@@ -135,7 +136,7 @@ final class ProxyRoute {
 
     @Override
     public RouteAccess access(AccessRules rules, HttpRequest request) {
-      return rules.ofProxied(request, target, settings.service(), operation);
+      return rules.of(GuardedRequest.proxied(request, target, settings.service(), operation));
     }
 
     @Override

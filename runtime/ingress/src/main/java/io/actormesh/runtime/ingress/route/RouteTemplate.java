@@ -2,7 +2,9 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.ingress.RouteFindings;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,6 +47,19 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     segments.forEach(
         segment -> shape.append('/').append(segment.parameter() ? "{}" : segment.text()));
     return shape.isEmpty() ? "/" : shape.toString();
+  }
+
+  /**
+   * Returns the decoded path for the values of the parameters. A slash in a value becomes {@code
+   * %2F}.
+   */
+  public String expand(List<String> values) {
+    Iterator<String> value = values.iterator();
+    StringJoiner path = new StringJoiner("/", "/", "");
+    segments.forEach(
+        segment ->
+            path.add(segment.parameter() ? value.next().replace("/", "%2F") : segment.text()));
+    return path.toString();
   }
 
   /** Parses a template and adds any problems to {@code findings}. */

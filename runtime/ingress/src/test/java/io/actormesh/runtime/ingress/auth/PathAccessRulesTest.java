@@ -2,16 +2,24 @@ package io.actormesh.runtime.ingress.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.IngressFixture;
 import java.util.List;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how access rules match requests to the application's Pekko HTTP routes. */
+/** Tests how access rules match the paths of requests. */
 class PathAccessRulesTest {
+
+  private static final List<GuardedRoute> USERS =
+      List.of(
+          new GuardedRoute("GET", "/users/{id}", "users", "get"),
+          new GuardedRoute("GET", "/users/me", "users", "me"));
 
   @ParameterizedTest
   @CsvSource({
@@ -100,24 +108,63 @@ class PathAccessRulesTest {
   @Test
   void reportsOnlyPatternsThatCanMatchNoRequest() {
     for (String pattern : List.of("POST /webhooks/*", "/a", "DELETE *", "*")) {
-      assertThat(rules("allow", "deny", pattern).findings(List.of(), true)).isEmpty();
+      assertThat(errors(pattern, true)).isEmpty();
     }
     for (String pattern : List.of("post /webhooks/*", "POST webhooks", "shop/*")) {
-      assertThat(rules("allow", "deny", pattern).findings(List.of(), true)).hasSize(1);
+      assertThat(errors(pattern, true)).hasSize(1);
     }
   }
 
+  private static List<Finding> errors(String pattern, boolean applicationRoutes) {
+    return new RuleFindings(security("allow", "deny", pattern), USERS, applicationRoutes)
+        .errors(List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/users/root, true",
+    "GET /users/{name}, true",
+    "/u*/r*t, true",
+    "/openapi.json, true",
+    "/grpc.reflection.*, true",
+    "POST /users/root, false",
+    "/users/root/a, false",
+    "/user/*, false",
+    "/users, false"
+  })
+  void acceptsAPatternIfARouteCanHaveThePath(String pattern, boolean accepted) {
+    assertThat(errors(pattern, false).isEmpty()).isEqualTo(accepted);
+  }
+
+  @Test
+  void declaredTemplateSelectsOnlyItsOwnRoute() {
+    AccessRules allow = new AccessRules(security("deny", "allow", "/users/{id}"), USERS);
+
+    assertThat(USERS)
+        .map(route -> allow.of(GuardedRequest.of(route)).allows(AuthenticatedCaller.ANONYMOUS))
+        .containsExactly(true, false);
+    assertThat(
+            new RuleFindings(security("allow", "deny", "/users/{id}"), USERS, false)
+                .exemptions(Set.of()))
+        .singleElement()
+        .asString()
+        .contains("GET /users/me");
+  }
+
   private static AccessRules rules(String byDefault, String action, String pattern) {
-    return new AccessRules(
-        IngressFixture.withConfig(
-                "access { default = %s, rules = [{ %s = [anyone], routes = [\"%s\"] }] }"
-                    .formatted(byDefault, action, pattern))
-            .security());
+    return new AccessRules(security(byDefault, action, pattern), List.of());
+  }
+
+  private static IngressSecurity security(String byDefault, String action, String pattern) {
+    return IngressFixture.withConfig(
+            "access { default = %s, rules = [{ %s = [anyone], routes = [\"%s\"] }] }"
+                .formatted(byDefault, action, pattern))
+        .security();
   }
 
   private static boolean allowsProxied(AccessRules rules, String target) {
     return rules
-        .ofProxied(HttpRequest.create(target), target, "billing", "GET")
+        .of(GuardedRequest.proxied(HttpRequest.create(target), target, "billing", "GET"))
         .allows(AuthenticatedCaller.ANONYMOUS);
   }
 

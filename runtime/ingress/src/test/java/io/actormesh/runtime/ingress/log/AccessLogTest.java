@@ -198,7 +198,7 @@ class AccessLogTest {
             List.of(),
             detail,
             null,
-            new AccessLogRecord.Called(null, null, null, null, -1),
+            AccessLogRecord.Called.NOTHING,
             new AccessLogRecord.Times(1, -1, -1, -1),
             -1,
             -1,

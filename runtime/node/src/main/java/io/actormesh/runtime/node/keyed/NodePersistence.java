@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node.keyed;
 
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.entity.EntityServer;
 import io.actormesh.runtime.entity.LocalEntities;
 import io.actormesh.runtime.entity.StoredEntities;
@@ -44,6 +45,7 @@ public final class NodePersistence {
 
   private final ActorSystem<Void> system;
   private final NodePlan plan;
+  private final StoredDataAccess access;
   private final NodeReminders reminders;
   private final Executor blocking;
   private final StateHealth health;
@@ -64,6 +66,7 @@ public final class NodePersistence {
       BooleanSupplier shuttingDown) {
     this.system = system;
     this.plan = plan;
+    this.access = new StoredDataAccess(host.access(), plan.policies());
     this.reminders = reminders;
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.health =
@@ -119,7 +122,7 @@ public final class NodePersistence {
   synchronized void serveEntities(
       Hosting<?> hosting, ServiceClients clients, PartitionOwnership ownership) {
     if (server == null) {
-      server = EntityServer.start(system);
+      server = EntityServer.start(system, access);
     }
     server.add(
         hosting.contract().name(),
