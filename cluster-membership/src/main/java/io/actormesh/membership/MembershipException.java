@@ -1,5 +1,7 @@
 package io.actormesh.membership;
 
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -14,6 +16,7 @@ public class MembershipException extends RuntimeException {
 
   private final String problem;
   private final String fix;
+  private Duration retryAfter = Duration.ZERO;
 
   /**
    * Creates an exception from a problem and its fix.
@@ -35,5 +38,23 @@ public class MembershipException extends RuntimeException {
   /** Returns the suggested fix. */
   public String fix() {
     return fix;
+  }
+
+  /**
+   * Records the {@code Retry-After} header of an error response if it is a number of seconds, and
+   * returns this exception.
+   */
+  public MembershipException withRetryAfter(HttpResponse<?> response) {
+    response
+        .headers()
+        .firstValue("Retry-After")
+        .filter(value -> value.matches("\\d{1,9}"))
+        .ifPresent(seconds -> retryAfter = Duration.ofSeconds(Long.parseLong(seconds)));
+    return this;
+  }
+
+  /** Returns the delay that the server has requested before a retry, or zero. */
+  public Duration retryAfter() {
+    return retryAfter;
   }
 }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -86,17 +87,29 @@ public final class ConsulClient {
    * ConsulException.Kind#FORBIDDEN}.
    */
   public CompletionStage<List<ConsulEntry>> passingInstances(String service) {
-    String datacenter = settings.datacenter().map(dc -> "&dc=" + urlEncode(dc)).orElse("");
-    // Stale mode lets any server respond, so lookups keep working during a leader election.
-    String path = "/v1/health/service/" + urlEncode(service) + "?passing=true&stale=" + datacenter;
-    return http.sendExpectingOk("GET", path, "")
-        .thenApply(ConsulClient::requireFresh)
-        .thenCompose(response -> parseOrCheckAcl(service, response));
+    return queryHealth(service, "passing=true&", Duration.ZERO)
+        .thenCompose(response -> parseOrCheckAcl(service, response))
+        .thenApply(instances -> instances.stream().map(ConsulInstance::entry).toList());
   }
 
-  private CompletionStage<List<ConsulEntry>> parseOrCheckAcl(
+  /**
+   * Queries the instances of a service and their checks.
+   *
+   * @param parameters query parameters, each followed by an ampersand
+   * @param wait the time for which Consul may hold the request
+   */
+  CompletionStage<HttpResponse<String>> queryHealth(
+      String service, String parameters, Duration wait) {
+    String datacenter = settings.datacenter().map(dc -> "&dc=" + urlEncode(dc)).orElse("");
+    // Stale mode lets any server respond, so lookups keep working during a leader election.
+    String path =
+        "/v1/health/service/" + urlEncode(service) + "?" + parameters + "stale=" + datacenter;
+    return http.sendExpectingOk("GET", path, "", wait).thenApply(ConsulClient::requireFresh);
+  }
+
+  CompletionStage<List<ConsulInstance>> parseOrCheckAcl(
       String service, HttpResponse<String> response) {
-    List<ConsulEntry> entries = ConsulJson.entries(response.body());
+    List<ConsulInstance> entries = ConsulJson.instances(response.body());
     if (!entries.isEmpty()) {
       return CompletableFuture.completedFuture(entries);
     }
@@ -109,7 +122,7 @@ public final class ConsulClient {
         .thenApply(authorization -> emptyIfAuthorized(service, authorization));
   }
 
-  private static List<ConsulEntry> emptyIfAuthorized(
+  private static List<ConsulInstance> emptyIfAuthorized(
       String service, HttpResponse<String> authorization) {
     // If ACLs are disabled or the permission check is unavailable, treat the empty result as
     // genuine.

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,21 +57,33 @@ final class ConsulHttp {
    * ConsulException} if no response arrives.
    */
   CompletionStage<HttpResponse<String>> send(String method, String path, String body) {
+    return send(method, path, body, settings.timeout());
+  }
+
+  private CompletionStage<HttpResponse<String>> send(
+      String method, String path, String body, Duration timeout) {
     HttpRequest request;
     try {
-      request = request(method, path, body);
+      request = request(method, path, body, timeout);
     } catch (ConsulException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return client
-        .get()
-        .sendAsync(request, BodyHandlers.ofString())
+    CompletableFuture<HttpResponse<String>> exchange =
+        client.get().sendAsync(request, BodyHandlers.ofString());
+    return exchange
+        .copy()
         // The request timeout covers only the response headers, so the body needs a separate
         // timeout.
-        .orTimeout(2 * settings.timeout().toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(timeout.plus(settings.timeout()).toMillis(), TimeUnit.MILLISECONDS)
         // Switch to the executor, because on small machines the HTTP client completes its futures
         // on a pool that starts a thread per task.
-        .whenCompleteAsync((response, failure) -> {}, executor)
+        .whenCompleteAsync(
+            (response, failure) -> {
+              if (failure != null) {
+                exchange.cancel(true);
+              }
+            },
+            executor)
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedFuture(
@@ -82,21 +95,28 @@ final class ConsulHttp {
    * is 200.
    */
   CompletionStage<HttpResponse<String>> sendExpectingOk(String method, String path, String body) {
-    return send(method, path, body)
+    return sendExpectingOk(method, path, body, Duration.ZERO);
+  }
+
+  /** Sends a request that Consul may hold for the given time, in addition to the timeout. */
+  CompletionStage<HttpResponse<String>> sendExpectingOk(
+      String method, String path, String body, Duration wait) {
+    return send(method, path, body, settings.timeout().plus(wait))
         .thenApply(
             response -> {
               if (response.statusCode() != OK) {
                 throw ConsulErrors.errorResponse(
-                    method + " " + path, response.statusCode(), response.body());
+                        method + " " + path, response.statusCode(), response.body())
+                    .withRetryAfter(response);
               }
               return response;
             });
   }
 
-  private HttpRequest request(String method, String path, String body) {
+  private HttpRequest request(String method, String path, String body, Duration timeout) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(settings.address().resolve(path))
-            .timeout(settings.timeout())
+            .timeout(timeout)
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     token().ifPresent(token -> request.header("X-Consul-Token", token));

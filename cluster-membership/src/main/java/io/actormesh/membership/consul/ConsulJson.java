@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.membership.consul.ConsulException.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Writes and reads the JSON of Consul's API. */
 final class ConsulJson {
@@ -76,44 +78,66 @@ final class ConsulJson {
     return denied;
   }
 
-  /**
-   * Parses the instances of a service. The service address takes precedence over the address of the
-   * agent's node.
-   */
-  static List<ConsulEntry> entries(String body) {
-    List<ConsulEntry> entries = new ArrayList<>();
-    for (JsonNode item : read(body)) {
-      JsonNode service = item.path("Service");
-      String serviceAddress = service.path("Address").asText();
-      List<String> tags = new ArrayList<>();
-      service.path("Tags").forEach(tag -> tags.add(tag.asText()));
-      Map<String, String> meta = new HashMap<>();
-      service
-          .path("Meta")
-          .properties()
-          .forEach(property -> meta.put(property.getKey(), property.getValue().asText()));
-      entries.add(
-          new ConsulEntry(
-              service.path("ID").asText(),
-              service.path("Service").asText(),
-              serviceAddress.isEmpty()
-                  ? item.path("Node").path("Address").asText()
-                  : serviceAddress,
-              service.path("Port").asInt(),
-              tags,
-              meta));
+  /** Parses the instances of a service, without those that have a critical check. */
+  static List<ConsulInstance> instances(String body) {
+    JsonNode items = read(body);
+    if (!items.isArray()) {
+      throw invalid("expected an array of instances");
     }
-    return entries;
+    List<ConsulInstance> instances = new ArrayList<>();
+    for (JsonNode item : items) {
+      Set<String> statuses = new HashSet<>();
+      item.path("Checks").forEach(check -> statuses.add(check.path("Status").asText()));
+      statuses.remove("passing");
+      boolean warning = statuses.remove("warning");
+      if (statuses.isEmpty()) {
+        instances.add(
+            new ConsulInstance(
+                entry(item),
+                warning,
+                item.path("Service")
+                    .path("Weights")
+                    .path(warning ? "Warning" : "Passing")
+                    .asInt(1)));
+      }
+    }
+    return instances;
+  }
+
+  /**
+   * Parses one instance. The service address takes precedence over the address of the agent's node.
+   */
+  private static ConsulEntry entry(JsonNode item) {
+    JsonNode service = item.path("Service");
+    String serviceAddress = service.path("Address").asText();
+    List<String> tags = new ArrayList<>();
+    service.path("Tags").forEach(tag -> tags.add(tag.asText()));
+    Map<String, String> meta = new HashMap<>();
+    service
+        .path("Meta")
+        .properties()
+        .forEach(property -> meta.put(property.getKey(), property.getValue().asText()));
+    return new ConsulEntry(
+        service.path("ID").asText(),
+        service.path("Service").asText(),
+        serviceAddress.isEmpty() ? item.path("Node").path("Address").asText() : serviceAddress,
+        service.path("Port").asInt(),
+        tags,
+        meta);
   }
 
   private static JsonNode read(String body) {
     try {
       return MAPPER.readTree(body);
     } catch (JsonProcessingException e) {
-      throw new ConsulException(
-          Kind.REJECTED,
-          "Invalid JSON in Consul's response: " + e.getOriginalMessage(),
-          "Check that actormesh.consul.address points to a Consul agent.");
+      throw invalid(e.getOriginalMessage());
     }
+  }
+
+  private static ConsulException invalid(String problem) {
+    return new ConsulException(
+        Kind.REJECTED,
+        "Invalid JSON in Consul's response: " + problem,
+        "Check that actormesh.consul.address points to a Consul agent.");
   }
 }

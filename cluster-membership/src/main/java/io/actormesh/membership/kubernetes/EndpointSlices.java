@@ -3,9 +3,9 @@ package io.actormesh.membership.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.kubernetes.PodLabels.PodId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,28 +15,34 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Lists the endpoints of a Kubernetes Service from its EndpointSlices. A slice does not contain the
- * labels of its pods, so each pod is read once, when it first appears. Thread-safe.
+ * Watches the endpoints of a Kubernetes Service through its EndpointSlices. Thread-safe.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class EndpointSlices {
 
-  private final KubernetesApi api;
+  /**
+   * How long a change waits for the labels of new pods. Traffic rules depend on them, but a slow
+   * read must not keep removed pods in use.
+   */
+  private static final long LABEL_WAIT_MILLIS = 100;
+
+  private static final long FIRST_LABEL_WAIT_MILLIS = 1000;
+
+  private final ResourceWatch watch;
+  private final PodLabels podLabels;
   private final String name;
   private final Optional<String> portName;
   private final Executor executor;
 
-  /** The labels of the pods in the latest result, by the pod's name and UID. */
-  private final Map<PodId, Map<String, String>> podLabels = new ConcurrentHashMap<>();
-
-  private record PodId(String name, String uid) {}
+  private volatile long labelWaitMillis = FIRST_LABEL_WAIT_MILLIS;
 
   /**
    * Creates a lookup.
@@ -52,65 +58,57 @@ public final class EndpointSlices {
       String name,
       Optional<String> portName,
       Executor executor) {
-    this.api = new KubernetesApi(KubernetesSettings.from(apiConfig, environment), executor);
+    KubernetesApi api =
+        new KubernetesApi(KubernetesSettings.from(apiConfig, environment), executor);
+    String[] parts = name.split("\\.", 3);
+    String namespace = parts.length > 1 ? parts[1] : api.namespace();
+    this.watch =
+        new ResourceWatch(
+            api,
+            ResourceQuery.endpointSlices(namespace)
+                .with("labelSelector", "kubernetes.io/service-name=" + parts[0]),
+            executor);
+    this.podLabels = new PodLabels(api, namespace, watch::signal, executor);
     this.name = name;
     this.portName = portName;
     this.executor = executor;
   }
 
   /**
-   * Returns the endpoints in all states. The stage fails with a {@link MembershipException} that
-   * states the cause and the fix.
+   * Returns the endpoints in all states. While {@link #isWatching} is true, the stage completes
+   * after the next change, or after about 10 seconds. The stage fails with a {@link
+   * MembershipException} that states the cause and the fix.
    *
    * @param timeout the timeout of each request
    */
   public CompletionStage<List<SliceEndpoint>> lookUp(Duration timeout) {
-    String[] parts = name.split("\\.", 3);
-    return CompletableFuture.supplyAsync(
-            () -> parts.length > 1 ? parts[1] : api.namespace(), executor)
-        .thenCompose(namespace -> lookUp(parts[0], namespace, timeout));
+    return CompletableFuture.completedFuture(timeout)
+        .thenComposeAsync(watch::next, executor)
+        .thenCompose(slices -> withLabels(slices, timeout));
   }
 
-  private CompletionStage<List<SliceEndpoint>> lookUp(
-      String service, String namespace, Duration timeout) {
-    String selector = "kubernetes.io/service-name=" + service;
-    return api.list(
-            "/apis/discovery.k8s.io/v1",
-            namespace,
-            "endpointslices",
-            "labelSelector",
-            selector,
-            timeout)
-        .thenCompose(
-            slices -> readNewPods(slices, namespace, timeout).thenApply(done -> endpoints(slices)));
+  /** Returns whether the next lookup waits for a change. */
+  public boolean isWatching() {
+    return watch.isWatching();
   }
 
-  /** Reads the pods one at a time, so that a large Service does not flood the API server. */
-  private CompletableFuture<?> readNewPods(
-      List<JsonNode> slices, String namespace, Duration timeout) {
+  /** Returns the problems that do not prevent lookups, one sentence each. */
+  public List<String> warnings() {
+    return Stream.concat(watch.warning().stream(), podLabels.warning().stream()).toList();
+  }
+
+  private CompletionStage<List<SliceEndpoint>> withLabels(List<JsonNode> slices, Duration timeout) {
     Set<PodId> pods = new HashSet<>();
     for (JsonNode slice : slices) {
       slice.path("endpoints").forEach(endpoint -> pod(endpoint).ifPresent(pods::add));
     }
-    podLabels.keySet().retainAll(pods);
-    pods.removeAll(podLabels.keySet());
-    CompletableFuture<?> chain = CompletableFuture.completedFuture(pods);
-    for (PodId pod : pods) {
-      chain =
-          chain
-              .thenCompose(
-                  done ->
-                      api.list(
-                          "/api/v1",
-                          namespace,
-                          "pods",
-                          "fieldSelector",
-                          "metadata.name=" + pod.name(),
-                          timeout))
-              .thenAccept(
-                  found -> podLabels.put(pod, found.isEmpty() ? Map.of() : labels(found.get(0))));
-    }
-    return chain;
+    long waitMillis = labelWaitMillis;
+    labelWaitMillis = LABEL_WAIT_MILLIS;
+    return podLabels
+        .update(pods, timeout)
+        .copy()
+        .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
+        .thenApplyAsync(read -> endpoints(slices), executor);
   }
 
   private List<SliceEndpoint> endpoints(List<JsonNode> slices) {
@@ -163,8 +161,10 @@ public final class EndpointSlices {
   }
 
   private SliceEndpoint endpoint(JsonNode slice, JsonNode endpoint, int port) {
-    Map<String, String> labels = labels(slice);
-    pod(endpoint).map(podLabels::get).ifPresent(labels::putAll);
+    Map<String, String> labels = PodLabels.read(slice);
+    // The slice's labels alone could assign a pod to the wrong version.
+    pod(endpoint)
+        .ifPresent(pod -> podLabels.of(pod).ifPresentOrElse(labels::putAll, labels::clear));
     JsonNode conditions = endpoint.path("conditions");
     // The API specifies that an absent ready condition means ready.
     boolean ready = conditions.path("ready").asBoolean(true);
@@ -183,15 +183,5 @@ public final class EndpointSlices {
     return target.path("kind").asText().equals("Pod")
         ? Optional.of(new PodId(target.path("name").asText(), target.path("uid").asText()))
         : Optional.empty();
-  }
-
-  private static Map<String, String> labels(JsonNode resource) {
-    Map<String, String> labels = new HashMap<>();
-    resource
-        .path("metadata")
-        .path("labels")
-        .properties()
-        .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-    return labels;
   }
 }

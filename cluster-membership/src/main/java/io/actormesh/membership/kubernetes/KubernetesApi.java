@@ -9,11 +9,12 @@ import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,16 +24,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists resources through the Kubernetes API, using the pod's service account. This class is
- * thread-safe.
+ * Lists and watches resources through the Kubernetes API, using the pod's service account. This
+ * class is thread-safe.
  */
 final class KubernetesApi {
 
   private static final int OK = 200;
+  private static final String JSON = "application/json";
+  private static final String METADATA =
+      JSON + ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, " + JSON;
+  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final KubernetesSettings settings;
   private final Executor executor;
@@ -50,51 +56,70 @@ final class KubernetesApi {
    * @throws MembershipException if the API address or the service account files are missing
    */
   CompletableFuture<List<Pod>> pods(String namespace, String selector, Duration timeout) {
-    return list("/api/v1", namespace, "pods", "labelSelector", selector, timeout)
-        .thenApply(items -> items.stream().map(Pod::new).toList());
+    return list(ResourceQuery.pods(namespace).with("labelSelector", selector), timeout)
+        .thenApply(
+            list -> {
+              List<Pod> pods = new ArrayList<>();
+              list.path("items").forEach(item -> pods.add(new Pod(item)));
+              return pods;
+            });
   }
 
   /**
-   * Returns the resources that match a selector. Fails in the same way as {@link #pods}.
-   *
-   * @param group the path of the API group and version, such as {@code /api/v1}
-   * @param parameter {@code labelSelector} or {@code fieldSelector}
+   * Returns the list of the resources that match a query. Fails in the same way as {@link #pods}.
    */
-  CompletableFuture<List<JsonNode>> list(
-      String group,
-      String namespace,
-      String resource,
-      String parameter,
-      String selector,
-      Duration timeout) {
+  CompletableFuture<JsonNode> list(ResourceQuery query, Duration timeout) {
+    return send(query, JSON, BodyHandlers.ofString(), timeout)
+        .thenApply(response -> read(query, response));
+  }
+
+  /** Returns a list like {@link #list}, whose items have only their metadata. */
+  CompletableFuture<JsonNode> listMetadata(ResourceQuery query, Duration timeout) {
+    return send(query, METADATA, BodyHandlers.ofString(), timeout)
+        .thenApply(response -> read(query, response));
+  }
+
+  /**
+   * Runs a watch until the server ends it. Only an error response has a body in the result.
+   *
+   * @param events receives one line of JSON per event
+   */
+  CompletableFuture<HttpResponse<String>> watch(
+      ResourceQuery query, Flow.Subscriber<String> events, Duration timeout) {
+    return send(
+        query,
+        JSON,
+        head ->
+            head.statusCode() == OK
+                ? BodySubscribers.fromLineSubscriber(
+                    events, ended -> "", StandardCharsets.UTF_8, "\n")
+                : BodySubscribers.ofString(StandardCharsets.UTF_8),
+        timeout);
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(
+      ResourceQuery query, String accept, BodyHandler<String> body, Duration timeout) {
     URI api = settings.address();
-    String path =
-        group
-            + "/namespaces/"
-            + namespace
-            + "/"
-            + resource
-            + "?"
-            + parameter
-            + "="
-            + URLEncoder.encode(selector, StandardCharsets.UTF_8);
     HttpRequest request =
-        HttpRequest.newBuilder(api.resolve(path))
+        HttpRequest.newBuilder(api.resolve(query.target()))
             .header("Authorization", "Bearer " + token())
-            .header("Accept", "application/json")
+            .header("Accept", accept)
             .timeout(timeout)
             .build();
-    return client()
-        .sendAsync(request, BodyHandlers.ofString())
-        // The request timeout covers only the response headers, so the body needs a separate
-        // timeout.
+    CompletableFuture<HttpResponse<String>> exchange = client().sendAsync(request, body);
+    // The request timeout covers only the response headers, so the body needs a separate timeout.
+    return exchange
+        .copy()
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .handleAsync(
             (response, failure) -> {
               if (response == null) {
+                // The client's other connections probably lead to the same lost server.
+                exchange.cancel(true);
+                client = null;
                 throw KubernetesErrors.noResponse(api, failure);
               }
-              return read(resource, namespace, response);
+              return response;
             },
             executor);
   }
@@ -112,25 +137,33 @@ final class KubernetesApi {
     }
   }
 
-  private static List<JsonNode> read(
-      String resource, String namespace, HttpResponse<String> response) {
-    JsonNode body = parseJson(response.body());
+  private static JsonNode read(ResourceQuery query, HttpResponse<String> response) {
     if (response.statusCode() != OK) {
-      throw KubernetesErrors.errorResponse(
-          response.statusCode(), body.path("message").asText(), resource, namespace);
+      throw error(query, response);
     }
-    List<JsonNode> items = new ArrayList<>();
-    body.path("items").forEach(items::add);
-    return items;
+    JsonNode body = parseJson(response.body());
+    if (!body.has("items") && !body.path("kind").asText().endsWith("List")) {
+      throw KubernetesErrors.errorResponse(
+          OK, "the body is not a list of " + query.resource(), query.resource(), query.namespace());
+    }
+    return body;
   }
 
-  private static JsonNode parseJson(String body) {
-    ObjectMapper mapper = new ObjectMapper();
+  static MembershipException error(ResourceQuery query, HttpResponse<String> response) {
+    return KubernetesErrors.errorResponse(
+            response.statusCode(),
+            parseJson(response.body()).path("message").asText(),
+            query.resource(),
+            query.namespace())
+        .withRetryAfter(response);
+  }
+
+  static JsonNode parseJson(String body) {
     try {
-      return mapper.readTree(body);
+      return MAPPER.readTree(body);
     } catch (JsonProcessingException e) {
       // The body is probably a proxy's error page, so only the status code is reported.
-      return mapper.createObjectNode();
+      return MAPPER.createObjectNode();
     }
   }
 
@@ -152,6 +185,8 @@ final class KubernetesApi {
     try {
       HttpClient created =
           HttpClient.newBuilder()
+              // Only with HTTP/1.1 does a canceled request close its connection.
+              .version(HttpClient.Version.HTTP_1_1)
               .sslContext(
                   Credentials.read(
                           CredentialFiles.ofClient(authorities), InstantSource.system().instant())

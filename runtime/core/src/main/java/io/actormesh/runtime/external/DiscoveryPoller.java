@@ -12,31 +12,35 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up the instances of an external service periodically. After a failed lookup, the previous
- * result stays in use. Lookups run one at a time. Thread-safe.
+ * Looks up the instances of an external service periodically or, if its source can watch them,
+ * continuously. After a failed lookup, the previous result stays in use. Lookups run one at a time.
+ * Thread-safe.
  */
 final class DiscoveryPoller implements ExternalDestination.Discovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryPoller.class);
 
-  /** The delay before a failed lookup is retried, regardless of the lookup interval. */
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  /** The limit for a lookup whose source fails to apply its own timeouts. */
+  private static final Duration MAX_LOOKUP_TIME = Duration.ofMinutes(1);
 
   private final ExternalSettings settings;
   private final InstanceSource source;
   private final Consumer<List<ExternalInstance>> listener;
   private final boolean configured;
   private final Ticker ticker;
+  private final LookupSchedule schedule;
   private final BiConsumer<Duration, Runnable> timer;
   private volatile boolean pending = true;
   private volatile long firstResultNanos;
   private volatile @Nullable String failure;
-  private volatile boolean hasResult;
+  private volatile @Nullable List<ExternalInstance> result;
+  private volatile boolean degraded;
   private volatile boolean used;
   private volatile boolean closed;
 
@@ -52,7 +56,9 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
       Consumer<List<ExternalInstance>> listener,
       boolean configured,
       Ticker ticker,
+      RandomGenerator random,
       BiConsumer<Duration, Runnable> timer) {
+    this.schedule = new LookupSchedule(settings.lookupInterval(), random);
     this.settings = settings;
     this.source = source;
     this.listener = listener;
@@ -73,7 +79,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
     if (closed) {
       return;
     }
-    if (configured || used || !hasResult) {
+    if (configured || used || result == null) {
       used = false;
       lookUp();
     } else {
@@ -82,6 +88,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
   }
 
   private void lookUp() {
+    long startNanos = ticker.nowNanos();
     CompletionStage<List<ExternalInstance>> lookup;
     try {
       lookup = source.lookUp();
@@ -90,17 +97,38 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
     }
     var unused =
         lookup
-            .thenAccept(listener)
             .toCompletableFuture()
-            .orTimeout(2 * InstanceSources.LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete((done, thrown) -> onCompleted(thrown));
+            .copy()
+            .orTimeout(MAX_LOOKUP_TIME.toMillis(), TimeUnit.MILLISECONDS)
+            .thenApply(this::publish)
+            .whenComplete(
+                (changed, thrown) ->
+                    onCompleted(
+                        thrown,
+                        thrown == null
+                            ? schedule.afterResult(
+                                source.isWatching(),
+                                changed,
+                                Duration.ofNanos(ticker.nowNanos() - startNanos))
+                            : schedule.afterFailure(
+                                thrown.getCause() instanceof MembershipException known
+                                    ? known.retryAfter()
+                                    : Duration.ZERO)));
   }
 
-  private void onCompleted(@Nullable Throwable thrown) {
-    String previous = failure;
-    if (thrown == null) {
-      hasResult = true;
+  /** Passes a result to the listener if it has changed, and returns whether it has. */
+  private boolean publish(List<ExternalInstance> instances) {
+    boolean changed = !instances.equals(result);
+    if (changed) {
+      listener.accept(instances);
+      result = instances;
     }
+    return changed;
+  }
+
+  private void onCompleted(@Nullable Throwable thrown, Duration delay) {
+    String previous = failure;
+
     failure = thrown == null ? null : describe(thrown);
     if (pending) {
       firstResultNanos = ticker.nowNanos();
@@ -114,8 +142,13 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
     } else if (thrown == null) {
       LOG.info("Service discovery of {} has recovered", settings.service());
     }
+    List<String> problems = sourceWarnings();
+    if (!degraded) {
+      problems.forEach(text -> LOG.warn("{}", text));
+    }
+    degraded = !problems.isEmpty();
     if (settings.endpoints().isEmpty()) {
-      timer.accept(thrown == null ? settings.lookupInterval() : RETRY_DELAY, this::poll);
+      timer.accept(delay, this::poll);
     }
   }
 
@@ -131,6 +164,13 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
     return text.endsWith(".") ? text : text + ".";
   }
 
+  /** Returns the reasons why successful lookups are incomplete or late. */
+  List<String> sourceWarnings() {
+    return source.warnings().stream()
+        .map(text -> "Service discovery of " + settings.service() + " is impaired. " + text)
+        .toList();
+  }
+
   /** Returns a warning if the latest lookup failed. */
   Optional<String> warning() {
     return Optional.ofNullable(failure)
@@ -139,7 +179,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
                 "Service discovery of the external service "
                     + settings.service()
                     + " failed"
-                    + (hasResult ? ", so the last known instances are used: " : ": ")
+                    + (result != null ? ", so the last known instances are used: " : ": ")
                     + cause);
   }
 

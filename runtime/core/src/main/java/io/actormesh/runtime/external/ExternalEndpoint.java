@@ -149,6 +149,8 @@ final class ExternalEndpoint {
       return info(instance, EndpointState.SERVING, "unreachable: " + unreachable);
     } else if (instance.state() == ExternalInstance.State.TERMINATING) {
       return info(instance, EndpointState.SERVING, "draining");
+    } else if (instance.state() == ExternalInstance.State.DEGRADED) {
+      return info(instance, EndpointState.SERVING, "a health check reports a warning");
     } else if (check != null && check.isPending()) {
       return info(instance, EndpointState.SERVING, "no health check has passed yet");
     } else if (instance.weight() == 0) {

@@ -10,6 +10,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -25,6 +26,7 @@ public record ExternalEnvironment(
     LinkLoops loops,
     HttpTransport transport,
     Ticker ticker,
+    RandomGenerator random,
     BiConsumer<Duration, Runnable> timer,
     Executor callbacks,
     Clients clients,

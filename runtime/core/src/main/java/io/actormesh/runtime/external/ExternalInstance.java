@@ -27,6 +27,8 @@ public record ExternalInstance(
   /** The state that the discovery source reports. */
   public enum State {
     READY,
+    /** A health check of the instance reports a warning. */
+    DEGRADED,
     /** The instance is shutting down, but still serves requests. */
     TERMINATING,
     NOT_READY

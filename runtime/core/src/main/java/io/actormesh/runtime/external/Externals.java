@@ -59,7 +59,7 @@ public final class Externals implements AutoCloseable {
     this.system = system;
     this.external = external;
     this.environment = environment;
-    this.sources = new InstanceSources(system);
+    this.sources = new InstanceSources(system, environment);
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
@@ -126,6 +126,7 @@ public final class Externals implements AutoCloseable {
     List<String> warnings = new ArrayList<>(startFailures.values());
     for (Service service : services.values()) {
       service.discovery().warning().ifPresent(warnings::add);
+      warnings.addAll(service.discovery().sourceWarnings());
       String name = service.settings().service();
       HostOnlySettings.warnings(environment.policies().present(name))
           .forEach(warning -> warnings.add("In the policy of " + name + ", " + warning + "."));
@@ -173,6 +174,7 @@ public final class Externals implements AutoCloseable {
             endpoints::update,
             external.root().containsKey(name),
             environment.ticker(),
+            environment.random(),
             environment.timer());
     ExternalCalls calls =
         environment

@@ -2,17 +2,16 @@ package io.actormesh.runtime.external;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.consul.ConsulClient;
-import io.actormesh.membership.consul.ConsulEntry;
 import io.actormesh.membership.consul.ConsulSettings;
+import io.actormesh.membership.consul.ConsulWatch;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.kubernetes.EndpointSlices;
-import io.actormesh.membership.kubernetes.SliceEndpoint;
 import io.actormesh.runtime.config.HostPort;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.discovery.Discovery;
@@ -26,9 +25,11 @@ final class InstanceSources {
   private static final String KUBERNETES = "kubernetes";
 
   private final ActorSystem<?> system;
+  private final ExternalEnvironment environment;
   private @Nullable ConsulClient consul;
 
-  InstanceSources(ActorSystem<?> system) {
+  InstanceSources(ActorSystem<?> system, ExternalEnvironment environment) {
+    this.environment = environment;
     this.system = system;
   }
 
@@ -37,12 +38,12 @@ final class InstanceSources {
       return () -> CompletableFuture.completedFuture(settings.endpoints());
     }
     if (settings.discovery().equals(DiscoveredNodes.CONSUL)) {
-      ConsulClient client = consul();
-      return () ->
-          client
-              .passingInstances(settings.lookup().serviceName())
-              .thenApply(
-                  entries -> entries.stream().map(each -> instance(each, settings)).toList());
+      return new ConsulSource(new ConsulWatch(consul(), settings.lookup().serviceName()), settings);
+    }
+    if (settings.discovery().equals(DiscoveredNodes.DNS)) {
+      ResolverSettings resolver = ResolverSettings.of(config().getConfig("pekko.io.dns.async-dns"));
+      return new DnsSource(
+          new NameServers(resolver, environment.loops()), resolver, settings, environment.ticker());
     }
     // An application's own Pekko discovery method takes precedence over the built-in name.
     if (settings.discovery().equals(KUBERNETES)
@@ -54,15 +55,15 @@ final class InstanceSources {
               settings.lookup().serviceName(),
               settings.lookup().getPortName(),
               system.dispatchers().lookup(DispatcherSelector.blocking()));
-      return () ->
-          slices
-              .lookUp(LOOKUP_TIMEOUT)
-              .thenApply(found -> found.stream().map(each -> instance(each, settings)).toList());
+      return new KubernetesSource(slices, settings);
     }
     ServiceDiscovery discovery = Discovery.get(system).loadServiceDiscovery(settings.discovery());
     return () ->
         discovery
             .lookup(settings.lookup(), LOOKUP_TIMEOUT)
+            .toCompletableFuture()
+            .copy()
+            .orTimeout(2 * LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .thenApply(
                 resolved ->
                     resolved.getAddresses().stream()
@@ -84,41 +85,6 @@ final class InstanceSources {
                   .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
     }
     return consul;
-  }
-
-  /** Converts a Consul entry. A tag without {@code =} becomes a label with the value true. */
-  static ExternalInstance instance(ConsulEntry entry, ExternalSettings settings) {
-    Map<String, String> labels = new HashMap<>();
-    for (String tag : entry.tags()) {
-      int equals = tag.indexOf('=');
-      labels.put(
-          equals > 0 ? tag.substring(0, equals) : tag,
-          equals > 0 ? tag.substring(equals + 1) : "true");
-    }
-    labels.putAll(entry.meta());
-    int port = entry.port() == 0 ? settings.port() : entry.port();
-    return ExternalInstance.of(new HostPort(entry.address(), port), entry.address(), labels);
-  }
-
-  private static ExternalInstance instance(SliceEndpoint endpoint, ExternalSettings settings) {
-    ExternalInstance.State state;
-    if (endpoint.terminating()) {
-      state =
-          endpoint.serving()
-              ? ExternalInstance.State.TERMINATING
-              : ExternalInstance.State.NOT_READY;
-    } else {
-      state = endpoint.ready() ? ExternalInstance.State.READY : ExternalInstance.State.NOT_READY;
-    }
-    Map<String, String> labels = endpoint.labels();
-    return new ExternalInstance(
-        new HostPort(endpoint.address(), endpoint.port() == 0 ? settings.port() : endpoint.port()),
-        endpoint.address(),
-        state,
-        endpoint.zone(),
-        labels.getOrDefault("app.kubernetes.io/version", labels.getOrDefault("version", "")),
-        1,
-        labels);
   }
 
   private static ExternalInstance instance(

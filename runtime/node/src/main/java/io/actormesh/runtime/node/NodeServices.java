@@ -213,6 +213,7 @@ final class NodeServices {
             node.loops(),
             new HttpTransport(node.loops(), node.ticker(), blocking),
             node.ticker(),
+            node.random(),
             node::schedule,
             node.callbacks().executor(),
             clients,

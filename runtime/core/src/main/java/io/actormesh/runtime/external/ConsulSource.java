@@ -1,0 +1,59 @@
+package io.actormesh.runtime.external;
+
+import io.actormesh.membership.consul.ConsulEntry;
+import io.actormesh.membership.consul.ConsulInstance;
+import io.actormesh.membership.consul.ConsulWatch;
+import io.actormesh.runtime.config.HostPort;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** The instances of a service in Consul. */
+record ConsulSource(ConsulWatch watch, ExternalSettings settings) implements InstanceSource {
+
+  /** The largest weight that the balancers are designed for. Larger weights are scaled down. */
+  private static final double MAX_WEIGHT = 1000;
+
+  @Override
+  public CompletionStage<List<ExternalInstance>> lookUp() {
+    return watch
+        .lookUp()
+        .thenApply(
+            found -> {
+              double divisor =
+                  Math.max(
+                      1,
+                      found.stream().mapToInt(ConsulInstance::weight).max().orElse(0) / MAX_WEIGHT);
+              return found.stream()
+                  .map(each -> instance(each, (int) Math.ceil(each.weight() / divisor)))
+                  .toList();
+            });
+  }
+
+  @Override
+  public boolean isWatching() {
+    return watch.isWatching();
+  }
+
+  /** Converts an instance. A tag without {@code =} becomes a label with the value true. */
+  private ExternalInstance instance(ConsulInstance found, int weight) {
+    ConsulEntry entry = found.entry();
+    Map<String, String> labels = new HashMap<>();
+    for (String tag : entry.tags()) {
+      int equals = tag.indexOf('=');
+      labels.put(
+          equals > 0 ? tag.substring(0, equals) : tag,
+          equals > 0 ? tag.substring(equals + 1) : "true");
+    }
+    labels.putAll(entry.meta());
+    return new ExternalInstance(
+        new HostPort(entry.address(), entry.port() == 0 ? settings.port() : entry.port()),
+        entry.address(),
+        found.warning() ? ExternalInstance.State.DEGRADED : ExternalInstance.State.READY,
+        labels.getOrDefault("zone", ""),
+        labels.getOrDefault("version", ""),
+        weight,
+        labels);
+  }
+}
