@@ -18,7 +18,9 @@ import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.RemoteAdmissionLevel;
 import io.actormesh.throttle.share.LimitHolder;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -80,6 +82,13 @@ public final class ExternalCalls {
   /** Returns the service's current policy. */
   public ServicePolicy policy() {
     return destination.policy().current();
+  }
+
+  /** Returns the deadline of an operation, or empty if it only has the built-in default. */
+  public Optional<Duration> configuredDeadline(String operation) {
+    return destination.hasConfiguredDeadline().test(operation)
+        ? Optional.of(policy().operation(operation).deadline())
+        : Optional.empty();
   }
 
   /**

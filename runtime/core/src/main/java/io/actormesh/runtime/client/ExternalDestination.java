@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.policy.PublishedPolicy;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -10,11 +11,17 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param gate evaluates the access rules. They apply on the calling node, because an external
  *     service has no host
+ * @param hasConfiguredDeadline tests whether the application has chosen the deadline of an
+ *     operation
  * @hidden
  */
 @ApiStatus.Internal
 public record ExternalDestination(
-    ServiceRoute route, PublishedPolicy policy, Discovery discovery, AccessGate gate) {
+    ServiceRoute route,
+    PublishedPolicy policy,
+    Discovery discovery,
+    AccessGate gate,
+    Predicate<String> hasConfiguredDeadline) {
 
   /** The state of the service's discovery. Thread-safe. */
   public interface Discovery {

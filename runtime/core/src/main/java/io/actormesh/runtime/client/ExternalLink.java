@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The link to one address of an external service. It sends gRPC calls over HTTP/2, and other
- * requests over the version that the server negotiates. Thread-safe.
+ * The link to one address of an external service. It sends gRPC calls over HTTP/2, WebSocket
+ * handshakes over HTTP/1.1, and other requests over the version that the server negotiates.
+ * Thread-safe.
  *
  * @hidden
  */
@@ -25,6 +26,7 @@ public final class ExternalLink implements Link {
 
   private final Upstream http;
   private final Upstream grpc;
+  private final Upstream webSockets;
   private final LinkLoops loops;
   private final Ticker ticker;
   private final Executor callbacks;
@@ -35,9 +37,15 @@ public final class ExternalLink implements Link {
    * @param callbacks the executor for application code that recreates a request
    */
   public ExternalLink(
-      Upstream http, Upstream grpc, LinkLoops loops, Ticker ticker, Executor callbacks) {
+      Upstream http,
+      Upstream grpc,
+      Upstream webSockets,
+      LinkLoops loops,
+      Ticker ticker,
+      Executor callbacks) {
     this.http = http;
     this.grpc = grpc;
+    this.webSockets = webSockets;
     this.loops = loops;
     this.ticker = ticker;
     this.callbacks = callbacks;
@@ -53,7 +61,7 @@ public final class ExternalLink implements Link {
     boolean first = attempt.call().history.attempts() == 1 && !exchange.isMirrored();
     ExternalAttempt external = new ExternalAttempt(attempt, exchange, ticker);
     attempt.external = external;
-    Upstream upstream = request.isGrpc() ? grpc : http;
+    Upstream upstream = request.isGrpc() ? grpc : request.http().isUpgrade() ? webSockets : http;
     if (first || recreate == null) {
       external.send(request.http(), upstream, loops);
       return;

@@ -381,7 +381,8 @@ public record NodeSettings(
    * @param heartbeat how long a stream may be idle before a heartbeat is sent
    * @param retry the reconnection delay that is sent to clients of server-sent events
    * @param maxElement the maximum size of an element that a client sends, in bytes
-   * @param writeTimeout how long a client may stop reading pending data before its stream is closed
+   * @param writeTimeout how long a client may stop reading pending data before its stream is
+   *     closed, or zero for {@code auto}
    * @param pingInterval how long a WebSocket may be idle before a ping is sent
    */
   public record IngressStream(

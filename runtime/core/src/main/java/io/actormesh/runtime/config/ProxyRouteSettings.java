@@ -1,7 +1,9 @@
 package io.actormesh.runtime.config;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jetbrains.annotations.ApiStatus;
@@ -16,6 +18,10 @@ import org.jetbrains.annotations.ApiStatus;
  * @param service the name of the external service
  * @param stripPrefix whether the prefix is removed from the forwarded path
  * @param preserveHost whether the client's {@code Host} header is forwarded
+ * @param verifyAuthorization whether the ingress authenticates the {@code Authorization} header
+ * @param timeout the maximum time from the end of the request to the response headers, if
+ *     configured
+ * @param idleTimeout the maximum time for which a stream may transfer no data, if configured
  * @hidden
  */
 @ApiStatus.Internal
@@ -25,11 +31,18 @@ public record ProxyRouteSettings(
     boolean grpc,
     String service,
     boolean stripPrefix,
-    boolean preserveHost) {
+    boolean preserveHost,
+    boolean verifyAuthorization,
+    Optional<Duration> timeout,
+    Optional<Duration> idleTimeout) {
+
+  /** The value of a timeout that is {@code off}. */
+  private static final Duration OFF = Duration.ofDays(36_500);
 
   private static final String PREFIX = "prefix";
   private static final String GRPC_SERVICE = "grpc-service";
   private static final String STRIP_PREFIX = "strip-prefix";
+  private static final String VERIFY_AUTHORIZATION = "verify-authorization";
 
   private static final TextRule PATH_PREFIX =
       TextRule.of(
@@ -75,7 +88,8 @@ public record ProxyRouteSettings(
   }
 
   private static ProxyRouteSettings read(StrictConfig route, Set<String> services) {
-    List.of(PREFIX, GRPC_SERVICE, STRIP_PREFIX, "preserve-host").forEach(route::declare);
+    List.of(PREFIX, GRPC_SERVICE, STRIP_PREFIX, "preserve-host", VERIFY_AUTHORIZATION)
+        .forEach(route::declare);
     boolean grpc = !route.has(PREFIX) && route.has(GRPC_SERVICE);
     String prefix = "";
     if (route.has(PREFIX) == route.has(GRPC_SERVICE)) {
@@ -99,7 +113,17 @@ public record ProxyRouteSettings(
         grpc,
         service(route, services),
         strip,
-        route.has("preserve-host") && route.flag("preserve-host"));
+        route.has("preserve-host") && route.flag("preserve-host"),
+        !route.has(VERIFY_AUTHORIZATION) || route.flag(VERIFY_AUTHORIZATION),
+        readTimeout(route, "timeout"),
+        readTimeout(route, "idle-timeout"));
+  }
+
+  private static Optional<Duration> readTimeout(StrictConfig route, String key) {
+    route.declare(key);
+    return route.has(key)
+        ? Optional.of(route.durationOr(key, Duration.ofMillis(10), Duration.ofDays(1), "off", OFF))
+        : Optional.empty();
   }
 
   private static String service(StrictConfig route, Set<String> services) {

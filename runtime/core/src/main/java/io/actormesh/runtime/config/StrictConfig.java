@@ -164,14 +164,24 @@ public final class StrictConfig {
     return readAuto(key) ? auto : bytes(key, min, max);
   }
 
+  /** Reads a duration, or returns {@code substitute} if the value is the keyword. */
+  public Duration durationOr(
+      String key, Duration min, Duration max, String keyword, Duration substitute) {
+    return readKeyword(key, keyword) ? substitute : duration(key, min, max);
+  }
+
   private boolean readAuto(String key) {
+    return readKeyword(key, "auto");
+  }
+
+  private boolean readKeyword(String key, String keyword) {
     section.declare(key);
     ConfigValue value = section.value(key);
-    boolean auto = value != null && Objects.equals(value.unwrapped(), "auto");
-    if (auto) {
-      section.recordParsed(key, "auto");
+    boolean matches = value != null && Objects.equals(value.unwrapped(), keyword);
+    if (matches) {
+      section.recordParsed(key, keyword);
     }
-    return auto;
+    return matches;
   }
 
   /** Reads a ratio from 0 to 1. */

@@ -39,6 +39,7 @@ final class ExternalEndpoint {
   private final UpstreamSettings httpSettings;
   private final Upstream http;
   private final Upstream grpc;
+  private final Upstream webSockets;
   private final AtomicBoolean reconnecting = new AtomicBoolean();
   private volatile @Nullable String connectFailure;
   private volatile @Nullable ActiveHealthCheck healthCheck;
@@ -71,13 +72,25 @@ final class ExternalEndpoint {
                 upstreamSettings(instance, settings, HttpProtocol.HTTP_2, tls),
                 proxies(settings, false),
                 failure -> onConnectResult(failure, true));
+    this.webSockets =
+        environment
+            .transport()
+            .upstream(
+                upstreamSettings(instance, settings, HttpProtocol.HTTP_1, tls),
+                proxies(settings, true),
+                failure -> onConnectResult(failure, false));
     this.endpoint =
         new Endpoint(
             new EndpointId(instance.address().toString(), 0, 0),
             info(instance, EndpointState.READY, ""),
             new NodeHealth(),
             new ExternalLink(
-                http, grpc, environment.loops(), environment.ticker(), environment.callbacks()));
+                http,
+                grpc,
+                webSockets,
+                environment.loops(),
+                environment.ticker(),
+                environment.callbacks()));
   }
 
   private static ProxySelection proxies(ExternalSettings settings, boolean alwaysTunnel) {
@@ -225,5 +238,6 @@ final class ExternalEndpoint {
     stopMonitoring();
     http.close();
     grpc.close();
+    webSockets.close();
   }
 }

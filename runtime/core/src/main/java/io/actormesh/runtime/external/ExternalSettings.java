@@ -27,6 +27,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param lookupInterval the interval between lookups
  * @param connectTimeout the timeout for establishing a connection
  * @param deadline the default deadline of a call
+ * @param deadlineConfigured whether the application has set {@code deadline}
  * @param maxAttempts the maximum number of attempts per call
  * @param maxInFlight the maximum number of concurrent calls
  * @param maxReply the maximum size of a response body, in bytes
@@ -47,6 +48,7 @@ public record ExternalSettings(
     Duration lookupInterval,
     Duration connectTimeout,
     Duration deadline,
+    boolean deadlineConfigured,
     int maxAttempts,
     int maxInFlight,
     long maxReply,
@@ -105,6 +107,7 @@ public record ExternalSettings(
         config.getDuration("lookup-interval"),
         config.getDuration("connect-timeout"),
         config.getDuration("deadline"),
+        !"reference.conf".equals(config.getValue("deadline").origin().resource()),
         config.getInt("max-attempts"),
         config.getString("max-in-flight").equals("auto")
             ? DefaultLimits.JVM.externalCalls()

@@ -180,7 +180,19 @@ public final class Externals implements AutoCloseable {
         environment
             .clients()
             .addExternal(
-                new ExternalDestination(route.route(), policy, discovery, environment.gate()));
+                new ExternalDestination(
+                    route.route(),
+                    policy,
+                    discovery,
+                    environment.gate(),
+                    operation ->
+                        settings.deadlineConfigured()
+                            || policies.setsExternalDeadline(name, operation)
+                            || !policy
+                                .current()
+                                .operation(operation)
+                                .deadline()
+                                .equals(settings.deadline())));
     discovery.start();
     startFailures.remove(name);
     return new Service(settings, calls, endpoints, discovery, tls);

@@ -498,4 +498,14 @@ public final class ConfiguredPolicies implements Policies {
   public ServicePolicy current(String service) {
     return displayedEntry(service).current();
   }
+
+  /**
+   * Returns whether the section of an external service or of its operation sets a deadline.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean setsExternalDeadline(String service, String operation) {
+    return !serves(service) && config.setsDeadline(service, operation);
+  }
 }

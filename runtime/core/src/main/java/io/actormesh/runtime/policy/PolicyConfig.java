@@ -213,4 +213,8 @@ final class PolicyConfig {
         .map(suggestion -> "Did you mean " + suggestion + "?")
         .orElseGet(() -> "Available operations: " + String.join(", ", new TreeSet<>(known)));
   }
+
+  boolean setsDeadline(String service, String operation) {
+    return layers(service).setsDeadline(operation);
+  }
 }

@@ -74,4 +74,9 @@ final class ServiceLayers {
     keys.addAll(PolicyKeys.OPERATION);
     return List.copyOf(keys);
   }
+
+  boolean setsDeadline(String operation) {
+    return service.has(PolicyKeys.DEADLINE)
+        || operations.getOrDefault(operation, SettingsLayer.EMPTY).has(PolicyKeys.DEADLINE);
+  }
 }

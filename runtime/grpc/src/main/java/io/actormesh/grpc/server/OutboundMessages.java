@@ -47,7 +47,7 @@ final class OutboundMessages implements Publisher<ByteString>, Subscription, Res
     }
     ready = false;
     sentNanos = call.nowNanos();
-    if (!timerRunning) {
+    if (!timerRunning && call.settings().stream().hasFixedWriteTimeout()) {
       startTimer(writeTimeout);
     }
     writer.onNext(frames);

@@ -232,9 +232,12 @@ public final class AttachedRequest {
     context.streams.release(context.streams.acquire(exchange));
   }
 
-  /** Opens a stream like {@link #openStream} for a request that has run, so it never fails. */
-  public OpenStream openResponseStream() {
-    return context.streams.openForResponse(exchange);
+  /**
+   * Opens a stream like {@link #openStream}, which a drain treats as an ordinary request; see
+   * {@link OpenStreams#openFinite}.
+   */
+  public OpenStream openFiniteStream(boolean mayReject) {
+    return context.streams.openFinite(exchange, mayReject);
   }
 
   /**

@@ -249,7 +249,8 @@ public final class Ingress {
             new WebSocketLimits(
                 settings.stream().maxElement(),
                 settings.stream().pingInterval(),
-                settings.stream().writeTimeout()),
+                settings.stream().writeTimeout(),
+                settings.stream().minReadRate()),
             new ClientAddresses(settings.security().trustedProxies()),
             new ProxyHeaderRejection(wiring.ticker()),
             new DateHeader(wiring.clock()),

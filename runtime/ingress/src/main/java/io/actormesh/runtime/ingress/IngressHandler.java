@@ -107,10 +107,20 @@ final class IngressHandler {
       checkParsed(rejected);
       checkHeaderLimits(head);
       String path = exchange.path();
-      checkUriLength(request, path);
+      ProblemDetails irregular = request.getAttribute(RejectedRequest.UNLESS_PROXIED).orElse(null);
+      checkUriLength(
+          irregular == null
+              ? path.length()
+                  + request.getUri().rawQueryString().map(query -> query.length() + 1).orElse(0)
+              : exchange.client().target().length());
       AttachedRoute attachedRoute = attached.match(exchange, path);
-      if (attachedRoute != null && !isOverridden(attachedRoute, exchange, path)) {
+      if (attachedRoute != null
+          && !isOverridden(attachedRoute, exchange, path)
+          && (irregular == null || attachedRoute.isFallback())) {
         return call(exchange, attachedRoute);
+      }
+      if (irregular != null) {
+        throw new InvalidRequestException(irregular);
       }
       if (exchange.isGrpc()) {
         InvalidRequestException unknown = attached.unknownGrpcMethod(path);
@@ -237,10 +247,7 @@ final class IngressHandler {
     }
   }
 
-  private void checkUriLength(HttpRequest request, String path) {
-    int length =
-        path.length()
-            + request.getUri().rawQueryString().map(query -> query.length() + 1).orElse(0);
+  private void checkUriLength(int length) {
     if (length > maxUri) {
       throw new InvalidRequestException(
           ProblemDetails.of(

@@ -25,6 +25,7 @@ final class ClientExchange implements Exchange {
   private final UpstreamRequest request;
   private final ResponseHandler handler;
   private final ResponseBuffer buffer = new ResponseBuffer();
+  private final ResponseWindow window = new ResponseWindow();
   private @Nullable Wire wire;
   private @Nullable RequestPump pump;
   private @Nullable HttpHeaders headers;
@@ -133,7 +134,7 @@ final class ClientExchange implements Exchange {
       return;
     }
     if (publisher == null) {
-      publisher = new ResponsePublisher(this, buffer);
+      publisher = new ResponsePublisher(this, buffer, window);
       respond(headers, ByteString.emptyByteString(), EmptyHttpHeaders.INSTANCE);
     } else {
       publisher.deliver();
@@ -152,8 +153,10 @@ final class ClientExchange implements Exchange {
   }
 
   void onConsumed(int bytes) {
-    if (wire != null) {
-      wire.onConsumed(bytes);
+    Wire current = wire;
+    if (current != null) {
+      window.onConsumed(current, bytes, publisher != null);
+      current.onConsumed(bytes);
     }
   }
 
@@ -203,7 +206,9 @@ final class ClientExchange implements Exchange {
 
   private void respond(HttpHeaders head, ByteString body, HttpHeaders trailers) {
     try {
-      handler.onResponse(new UpstreamResponse(status, head, body, trailers, publisher));
+      handler.onResponse(
+          new UpstreamResponse(
+              status, head, body, trailers, publisher, pool.upstream().settings()));
     } catch (RuntimeException e) {
       LOG.warn("Unexpected exception from the handler of an HTTP response", e);
       cancel();

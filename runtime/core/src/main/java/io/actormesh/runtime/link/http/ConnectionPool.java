@@ -30,6 +30,7 @@ final class ConnectionPool {
   private final PooledUpstream upstream;
   private final UpstreamSettings settings;
   private final EventLoop loop;
+  private final DialedAddresses addresses;
   private final Set<PooledConnection> connections = new HashSet<>();
 
   /** The idle HTTP/1.1 connections, with the most recently used one first. */
@@ -46,6 +47,7 @@ final class ConnectionPool {
     this.upstream = upstream;
     this.settings = upstream.settings();
     this.loop = loop;
+    this.addresses = new DialedAddresses(upstream::resolve, loop);
     this.expectsHttp2 =
         settings.protocol() == HttpProtocol.HTTP_2
             || (settings.protocol() == HttpProtocol.NEGOTIATE && settings.tls() != null);
@@ -107,6 +109,16 @@ final class ConnectionPool {
     serveWaiting();
   }
 
+  /**
+   * Closes the HTTP/1.1 connections that have been idle since the given time, because the one that
+   * was used after them has not responded.
+   */
+  void retireIdleSince(long nanos) {
+    while (!idle.isEmpty() && idle.getLast().idleNanos(nanos) >= 0) {
+      idle.removeLast().retire();
+    }
+  }
+
   /** Serves waiting requests in a later task, because a stream or a connection has been closed. */
   void onCapacity() {
     if (!waiting.isEmpty() && !loop.isShutdown()) {
@@ -117,6 +129,7 @@ final class ConnectionPool {
   void onClosed(PooledConnection connection) {
     if (connections.remove(connection)) {
       idle.remove(connection);
+      addresses.remove(connection);
       multiplexed.remove(connection);
       upstream.countConnections(-1);
       onCapacity();
@@ -180,7 +193,8 @@ final class ConnectionPool {
     new Connector(this, tlsContext, result).start();
   }
 
-  void onConnected(PooledConnection connection) {
+  void onConnected(PooledConnection connection, DialedAddresses.Dialed dialed) {
+    addresses.add(connection, dialed);
     connecting--;
     connections.add(connection);
     upstream.countConnections(1);
@@ -218,12 +232,14 @@ final class ConnectionPool {
   private void scheduleSweep() {
     if (!sweepScheduled && !connections.isEmpty() && !loop.isShuttingDown()) {
       sweepScheduled = true;
-      var unused = loop.schedule(this::closeExpired, 1, TimeUnit.SECONDS);
+      var unused = loop.schedule(this::sweep, 1, TimeUnit.SECONDS);
     }
   }
 
-  private void closeExpired() {
+  private void sweep() {
     sweepScheduled = false;
+    addresses.verify();
+    List.copyOf(multiplexed).forEach(Http2ClientConnection::checkSilence);
     long now = upstream.nowNanos();
     connections.stream()
         .filter(connection -> connection.isExpired(now))

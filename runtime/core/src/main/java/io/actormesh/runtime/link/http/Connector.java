@@ -1,5 +1,7 @@
 package io.actormesh.runtime.link.http;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -33,6 +35,7 @@ final class Connector {
   private @Nullable ScheduledFuture<?> timeout;
   private @Nullable Channel channel;
   private @Nullable HttpProxy proxy;
+  private DialedAddresses.@Nullable Dialed dialed;
   private boolean done;
 
   Connector(
@@ -100,6 +103,9 @@ final class Connector {
             .connect(new InetSocketAddress(addresses.get(index), port));
     Channel socket = connected.channel();
     channel = socket;
+    dialed =
+        new DialedAddresses.Dialed(
+            proxy == null ? settings.host() : proxy.host(), addresses.get(index));
     connected.addListener(
         attempt -> {
           if (attempt.isSuccess()) {
@@ -170,7 +176,7 @@ final class Connector {
 
   void succeed(PooledConnection connection) {
     if (finish()) {
-      pool.onConnected(connection);
+      pool.onConnected(connection, requireNonNull(dialed));
       result.accept(null);
     }
   }

@@ -1,13 +1,17 @@
 package io.actormesh.runtime.link.http;
 
 import io.actormesh.runtime.link.http.UpstreamFailure.Kind;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.PrematureChannelClosureException;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
@@ -41,6 +45,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private int buffered;
   private boolean reused;
   private boolean retired;
+  private boolean upgraded;
 
   private Http1Connection(ConnectionPool pool, Channel channel, String origin) {
     this.pool = pool;
@@ -97,7 +102,9 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
       next.enqueue(flush);
     } else {
       var unused = channel.writeAndFlush(encoder.start(request));
-      next.startBody();
+      if (!request.isUpgrade()) {
+        next.startBody();
+      }
     }
   }
 
@@ -109,6 +116,13 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   @Override
   public void finishRequest(HttpHeaders requestTrailers) {
     requestWritten = channel.writeAndFlush(encoder.finish(requestTrailers));
+    if (upgraded) {
+      // The server still gets to read what was sent, which a full close could discard.
+      requestWritten.addListener(
+          written -> {
+            var unused = ((DuplexChannel) channel).shutdownOutput();
+          });
+    }
   }
 
   @Override
@@ -121,6 +135,9 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
 
   @Override
   public void abort() {
+    if (exchange != null && reused && !decoder.hasReceivedBytes()) {
+      pool.retireIdleSince(idleSinceNanos);
+    }
     exchange = null;
     retire();
   }
@@ -136,7 +153,9 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
         onDecodingFailure(current, part.decoderResult().cause());
       } else if (message instanceof HttpResponse response) {
         onHead(current, response);
-      } else if (message instanceof HttpContent content && current.hasResponse()) {
+      } else if (message instanceof ByteBuf bytes) {
+        onData(current, bytes);
+      } else if (message instanceof HttpContent content && current.hasResponse() && !upgraded) {
         onContent(current, content);
       }
     } finally {
@@ -155,7 +174,14 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private void onHead(ClientExchange current, HttpResponse response) {
     int status = response.status().code();
     String coding = response.headers().get(HttpHeaderNames.TRANSFER_ENCODING);
-    if (status < 100 || status == 101 || status > 599) {
+    if (status == 101
+        && current.request().isUpgrade()
+        && response.headers().contains(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true)) {
+      upgraded = true;
+      retired = true;
+      current.onHead(status, response.headers());
+      current.startBody();
+    } else if (status < 100 || status == 101 || status > 599) {
       current.abort(Kind.PROTOCOL, "unexpected response status " + status, null);
     } else if (coding != null && !coding.equalsIgnoreCase("chunked")) {
       current.abort(Kind.PROTOCOL, "the Transfer-Encoding of the response is not chunked", null);
@@ -170,8 +196,12 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
     if (content instanceof LastHttpContent last) {
       trailers = last.trailingHeaders();
     }
-    buffered += content.content().readableBytes();
-    current.onData(content.content());
+    onData(current, content.content());
+  }
+
+  private void onData(ClientExchange current, ByteBuf bytes) {
+    buffered += bytes.readableBytes();
+    current.onData(bytes);
     if (buffered > MAX_BUFFERED_BYTES && exchange != null) {
       var unused = channel.config().setAutoRead(false);
     }
@@ -222,8 +252,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private void onLost(@Nullable Throwable cause) {
     ClientExchange current = exchange;
     retired = true;
-    if (current != null && trailers != null) {
-      complete(current, trailers);
+    if (current != null && (trailers != null || upgraded)) {
+      complete(current, trailers == null ? EmptyHttpHeaders.INSTANCE : trailers);
       return;
     }
     abort();

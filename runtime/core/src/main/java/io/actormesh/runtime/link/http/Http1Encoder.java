@@ -47,8 +47,10 @@ final class Http1Encoder {
       head.append("te: trailers\r\nconnection: te\r\n");
     }
     long length = RequestHeads.contentLength(request);
-    chunked = length < 0 && request.stream() != null;
-    if (length >= 0) {
+    chunked = length < 0 && request.stream() != null && !request.isUpgrade();
+    if (request.isUpgrade()) {
+      head.append("upgrade: websocket\r\nconnection: upgrade\r\n");
+    } else if (length >= 0) {
       head.append("content-length: ").append(length).append(CRLF);
     } else if (chunked) {
       head.append("transfer-encoding: chunked\r\n");

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Netty's HTTP/2 codec, configured for a client that reports errors to its connection. */
 final class Http2ClientCodec extends Http2ConnectionHandler {
 
-  /** The flow control window of a stream, which bounds the undelivered bytes of a response. */
+  /**
+   * The initial flow control window of a stream, which bounds the undelivered bytes of a response.
+   */
   private static final int STREAM_WINDOW_BYTES = 128 * 1024;
 
   private final Http2ClientConnection owner;

@@ -26,11 +26,14 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
   private static final int LAST_STREAM_ID = Integer.MAX_VALUE - 2;
   private static final long IDLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /**
-   * The time without any frame from the server after which a canceled request retires the
-   * connection. This detects a dead connection without pings, which gRPC servers limit.
-   */
-  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** The time without any frame after which a canceled request makes the connection suspect. */
+  private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private static final int PROBE_AFTER_SECONDS = 5;
+  private static final int DEAD_AFTER_SECONDS = 20;
+
+  /** The round-trip time above which the initial window of a stream limits its throughput. */
+  private static final long DISTANT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final ConnectionPool pool;
   private final Channel channel;
@@ -49,12 +52,20 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
   private boolean established;
   private boolean flushScheduled;
   private boolean retired;
+  private int silentSeconds;
+  private long settingsSentNanos;
+  private boolean distant;
+  private boolean probing;
+
+  /** Whether the connection takes no new streams until the server has sent a frame. */
+  private boolean suspect;
 
   private Http2ClientConnection(ConnectionPool pool, Channel channel, Connector connector) {
     this.pool = pool;
     this.channel = channel;
     this.connector = connector;
     this.lastUsedNanos = pool.upstream().nowNanos();
+    this.settingsSentNanos = lastUsedNanos;
   }
 
   /** Sends the preface. The connector succeeds when the server's settings arrive. */
@@ -87,7 +98,10 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
 
   @Override
   public boolean isAvailable() {
-    return !retired && channel.isActive() && codec().connection().local().canOpenStream();
+    return !retired
+        && !suspect
+        && channel.isActive()
+        && codec().connection().local().canOpenStream();
   }
 
   @Override
@@ -140,11 +154,50 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
   void remove(int id) {
     streams.remove(id);
     if (awaitingFrame && pool.upstream().nowNanos() - silentSinceNanos > SILENCE_NANOS) {
-      retired = true;
+      suspect = true;
+      probe();
     }
     if (retired) {
       flushSoon();
     }
+  }
+
+  /**
+   * Detects a dead server. The pool calls this method once per second; calls are counted instead of
+   * time, so that a pause of this JVM does not count as silence.
+   */
+  void checkSilence() {
+    silentSeconds = streams.isEmpty() && !suspect ? 0 : silentSeconds + 1;
+    if (silentSeconds >= DEAD_AFTER_SECONDS) {
+      retire();
+      List.copyOf(streams.values()).forEach(stream -> stream.onSilence(DEAD_AFTER_SECONDS));
+    } else if (silentSeconds >= PROBE_AFTER_SECONDS) {
+      probe();
+    }
+  }
+
+  /**
+   * Sends an empty SETTINGS frame, which the server must acknowledge. gRPC servers disconnect a
+   * client that sends frequent pings.
+   */
+  private void probe() {
+    if (!probing && channel.isActive()) {
+      probing = true;
+      settingsSentNanos = pool.upstream().nowNanos();
+      var unused =
+          codec().encoder().writeSettings(context(), new Http2Settings(), context().newPromise());
+      flushSoon();
+    }
+  }
+
+  @Override
+  public void onSettingsAckRead(ChannelHandlerContext ctx) {
+    probing = false;
+    distant = pool.upstream().nowNanos() - settingsSentNanos > DISTANT_NANOS;
+  }
+
+  boolean isDistant() {
+    return distant;
   }
 
   @Override
@@ -218,6 +271,7 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
   }
 
   private void markReadable(Http2ClientStream stream) {
+    awaitingFrame = false;
     if (!stream.equals(readable.peekLast())) {
       readable.add(stream);
     }
@@ -225,6 +279,11 @@ final class Http2ClientConnection extends Http2FrameAdapter implements PooledCon
 
   void onReadComplete() {
     awaitingFrame = false;
+    silentSeconds = 0;
+    if (suspect) {
+      suspect = false;
+      pool.onCapacity();
+    }
     for (Http2ClientStream next = readable.poll(); next != null; next = readable.poll()) {
       next.onReadComplete();
     }

@@ -84,6 +84,22 @@ final class Http2ClientStream implements Wire {
   }
 
   @Override
+  public boolean isLimitedByWindow() {
+    return connection.isDistant();
+  }
+
+  @Override
+  public void enlargeWindow(int bytes) {
+    try {
+      Http2Connection state = codec.connection();
+      state.local().flowController().incrementWindowSize(state.stream(id), bytes);
+      connection.flushSoon();
+    } catch (Http2Exception e) {
+      codec.onError(context, false, e);
+    }
+  }
+
+  @Override
   public void abort() {
     detach();
     var unused = codec.resetStream(context, id, Http2Error.CANCEL.code(), context.newPromise());
@@ -143,6 +159,14 @@ final class Http2ClientStream implements Wire {
     Http2Error known = Http2Error.valueOf(code);
     String name = known == null ? "error code " + code : known.name();
     exchange.fail(Kind.RESET, true, "the server reset the stream with " + name, null, code);
+  }
+
+  /** Fails an exchange with a streamed response, which has no deadline that would end it. */
+  void onSilence(int seconds) {
+    if (exchange.request().aggregateLimit() < 0) {
+      exchange.abort(
+          Kind.CONNECTION_LOST, "the server has not responded for " + seconds + " s", null);
+    }
   }
 
   void onGoAway(int lastId) {

@@ -17,6 +17,7 @@ final class ResponsePublisher implements ResponseStream, Subscription {
 
   private final ClientExchange exchange;
   private final ResponseBuffer buffer;
+  private final ResponseWindow window;
   private final List<Consumer<@Nullable UpstreamFailure>> listeners = new ArrayList<>(2);
   private volatile HttpHeaders trailers = EmptyHttpHeaders.INSTANCE;
   private @Nullable Subscriber<? super ByteString> subscriber;
@@ -26,7 +27,8 @@ final class ResponsePublisher implements ResponseStream, Subscription {
   private boolean ended;
   private boolean delivering;
 
-  ResponsePublisher(ClientExchange exchange, ResponseBuffer buffer) {
+  ResponsePublisher(ClientExchange exchange, ResponseBuffer buffer, ResponseWindow window) {
+    this.window = window;
     this.exchange = exchange;
     this.buffer = buffer;
   }
@@ -67,6 +69,7 @@ final class ResponsePublisher implements ResponseStream, Subscription {
         () -> {
           subscriber = null;
           exchange.cancel();
+          window.release();
         });
   }
 
@@ -110,6 +113,7 @@ final class ResponsePublisher implements ResponseStream, Subscription {
     }
     if (ended && buffer.size() == 0 && subscriber != null) {
       subscriber = null;
+      window.release();
       if (failure == null) {
         reader.onComplete();
       } else {

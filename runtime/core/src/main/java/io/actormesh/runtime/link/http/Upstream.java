@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client for one address. It connects on demand, and has a connection pool per event loop.
- * It sends no pings and has no request timeout: the caller cancels the exchange at its deadline.
- * Thread-safe.
+ * It has no request timeout: the caller cancels the exchange at its deadline. Thread-safe.
  */
 public interface Upstream {
 

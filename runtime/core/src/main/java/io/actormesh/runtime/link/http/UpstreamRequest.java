@@ -1,5 +1,7 @@
 package io.actormesh.runtime.link.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the path and query, already percent-encoded
  * @param headers the end-to-end headers. {@code Host} overrides the default authority. The
- *     transport ignores connection-specific headers other than {@code TE: trailers}, and uses
- *     {@code Content-Length} only for a streamed body
+ *     transport ignores connection-specific headers other than {@code TE: trailers} and those of an
+ *     {@linkplain #isUpgrade upgrade}, and uses {@code Content-Length} only for a streamed body
  * @param body the complete body; ignored if {@code stream} is set
  * @param stream the streamed body, or null. The transport subscribes only when it writes the
  *     request to a connection, so the body is still unread after a failed connection attempt
@@ -34,6 +36,15 @@ public record UpstreamRequest(
    * still complete if it arrives in the same read as the headers.
    */
   public static final long STREAM_RESPONSE = -1;
+
+  /**
+   * Returns whether this is a WebSocket handshake, which requires HTTP/1.1. After status 101, the
+   * streamed bodies carry the bytes of the connection in both directions.
+   */
+  public boolean isUpgrade() {
+    return stream != null
+        && headers.contains(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
+  }
 
   /** Returns a copy of this request with other headers. */
   public UpstreamRequest withHeaders(HttpHeaders newHeaders) {

@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param body the complete body; empty if {@code stream} is set
  * @param trailers the trailers of a complete body; empty if {@code stream} is set
  * @param stream the whole body as a stream, or null if the body is complete
+ * @param server the server that has responded
  */
 public record UpstreamResponse(
     int status,
     HttpHeaders headers,
     ByteString body,
     HttpHeaders trailers,
-    @Nullable ResponseStream stream) {}
+    @Nullable ResponseStream stream,
+    UpstreamSettings server) {}

@@ -18,4 +18,12 @@ interface Wire {
 
   /** Resets the stream or closes the connection. The exchange receives no further events. */
   void abort();
+
+  /** Returns whether a larger flow control window would speed up a large response. */
+  default boolean isLimitedByWindow() {
+    return false;
+  }
+
+  /** Permits the server to send more bytes ahead of the reader. */
+  default void enlargeWindow(int bytes) {}
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import java.time.Duration;
 
 /**
@@ -10,12 +11,6 @@ import java.time.Duration;
  * therefore be transferred at that rate, but a stalled or slower client times out. Not thread-safe.
  */
 final class TransferAllowance {
-
-  /**
-   * The amount of data that socket buffers can hold. A client may read this much before the ingress
-   * can write again.
-   */
-  private static final long SOCKET_BUFFER_BYTES = 4 * 1024 * 1024;
 
   private final Ticker ticker;
   private final double nanosPerByte;
@@ -37,7 +32,7 @@ final class TransferAllowance {
 
   static TransferAllowance forDownload(IngressSettings settings, Ticker ticker) {
     return new TransferAllowance(
-        settings, ticker, settings.connections().idleTimeout(), SOCKET_BUFFER_BYTES);
+        settings, ticker, settings.connections().idleTimeout(), ReadDeadline.MAX_BUFFERED_BYTES);
   }
 
   /** Adds the transfer time of a chunk. A large chunk may exceed the maximum allowance once. */

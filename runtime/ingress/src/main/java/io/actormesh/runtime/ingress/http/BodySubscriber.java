@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.http;
 import io.actormesh.runtime.memory.BufferAccount;
 import io.netty.channel.ChannelFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -36,6 +37,7 @@ final class BodySubscriber<T> implements Subscriber<T> {
   private final Consumer<@Nullable Throwable> onEnd;
   private volatile @Nullable Subscription subscription;
   private volatile boolean cancelled;
+  private final AtomicLong sentBytes = new AtomicLong();
 
   /**
    * Creates a subscriber.
@@ -69,6 +71,10 @@ final class BodySubscriber<T> implements Subscriber<T> {
     }
   }
 
+  long sentBytes() {
+    return sentBytes.get();
+  }
+
   /** Cancels the stream because the client cannot receive any more elements. */
   void cancel() {
     cancelled = true;
@@ -81,6 +87,7 @@ final class BodySubscriber<T> implements Subscriber<T> {
   @Override
   public void onNext(T element) {
     int bytes = size.applyAsInt(element);
+    sentBytes.addAndGet(bytes);
     account.add((long) COPIES * bytes);
     if (account.isClosed()) {
       cancel();

@@ -335,6 +335,10 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     }
   }
 
+  boolean hasQueuedInput() {
+    return !queued.isEmpty();
+  }
+
   /** Returns whether the connection must close after the response that is about to be written. */
   boolean isLastResponse() {
     return closing

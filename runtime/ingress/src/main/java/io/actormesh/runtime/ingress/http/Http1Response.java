@@ -34,6 +34,8 @@ final class Http1Response implements ResponseOutput {
   /** Whether the connection closes after this response. */
   private boolean last;
 
+  private boolean tunneled;
+
   /**
    * Creates the output for the response to a request.
    *
@@ -96,6 +98,11 @@ final class Http1Response implements ResponseOutput {
 
   @Override
   public void startStreaming(HttpResponse response, OptionalLong length) {
+    Tunnel tunnel = response.getAttribute(Tunnel.KEY).orElse(null);
+    if (tunnel != null) {
+      startTunnel(response, tunnel);
+      return;
+    }
     HttpHeaders headers = headers(response, length);
     if (length.isEmpty() && !isHttp10() && !isHead()) {
       headers.set("Transfer-Encoding", "chunked");
@@ -103,6 +110,22 @@ final class Http1Response implements ResponseOutput {
     var unused =
         ctx.writeAndFlush(
             new DefaultHttpResponse(HttpVersion.HTTP_1_1, ResponseHead.status(response), headers));
+  }
+
+  private void startTunnel(HttpResponse response, Tunnel tunnel) {
+    tunneled = true;
+    last = true;
+    if (requests.hasQueuedInput()) {
+      // The client has sent data before the handshake, and the HTTP decoder has consumed it.
+      abort();
+      return;
+    }
+    TunnelInput.install(ctx, tunnel, connection.client().buffers());
+    var unused =
+        ctx.writeAndFlush(
+            Unpooled.wrappedBuffer(
+                Http1ResponseEncoder.head(
+                    response, 0, connection.context().dates().now(), "Upgrade")));
   }
 
   private HttpHeaders headers(HttpResponse response, OptionalLong length) {
@@ -125,12 +148,13 @@ final class Http1Response implements ResponseOutput {
 
   @Override
   public ChannelFuture writeChunk(ByteBuf bytes) {
-    return ctx.writeAndFlush(new DefaultHttpContent(bytes));
+    return ctx.writeAndFlush(tunneled ? bytes : new DefaultHttpContent(bytes));
   }
 
   @Override
   public void finish() {
-    completeAfter(ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+    completeAfter(
+        ctx.writeAndFlush(tunneled ? Unpooled.EMPTY_BUFFER : LastHttpContent.EMPTY_LAST_CONTENT));
   }
 
   /** Completes a streamed body. Netty omits the trailers unless the body is chunked. */

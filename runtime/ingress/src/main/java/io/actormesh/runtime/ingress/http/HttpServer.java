@@ -49,6 +49,7 @@ public final class HttpServer {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
             // Use the same allocator as the links between nodes. A second ByteBuf implementation
             // would increase JIT compilation work and slow down the compiled code.
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)

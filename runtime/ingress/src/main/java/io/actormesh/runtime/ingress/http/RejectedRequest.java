@@ -22,6 +22,13 @@ public record RejectedRequest(
   public static final AttributeKey<RejectedRequest> KEY =
       AttributeKey.create("refused-request", RejectedRequest.class);
 
+  /**
+   * The key of a problem that does not affect framing or access rules, such as an unknown method.
+   * It rejects the request unless a proxy route leaves the decision to its service.
+   */
+  public static final AttributeKey<ProblemDetails> UNLESS_PROXIED =
+      AttributeKey.create("rejected-unless-proxied", ProblemDetails.class);
+
   private static final Pattern ORIGIN = Pattern.compile("(?i)\\r\\norigin:[ \\t]*([!-~]{1,255})");
 
   static @Nullable String originOf(String head) {

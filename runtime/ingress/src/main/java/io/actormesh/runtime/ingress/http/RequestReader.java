@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
@@ -19,6 +20,7 @@ import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
+import org.apache.pekko.http.javadsl.model.RequestEntityAcceptances;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.scaladsl.model.AttributeKey;
 import org.apache.pekko.http.scaladsl.model.HttpHeader;
@@ -62,6 +64,9 @@ final class RequestReader {
   private String typeText = "application/json";
   private ContentType type = ContentTypes.APPLICATION_JSON;
 
+  /** The problem of the current request that only a proxy route tolerates, or null. */
+  private @Nullable ProblemDetails tolerated;
+
   private record ParsedTarget(String text, Uri uri, String path) {}
 
   /**
@@ -75,12 +80,13 @@ final class RequestReader {
   }
 
   /**
-   * Returns the content type of a request body.
+   * Starts a request, and returns the content type of its body.
    *
    * @param text the value of the {@code Content-Type} header, or null if it is absent
    * @param bodiless whether the request has no body, in which case the header is ignored
    */
-  ContentType contentType(@Nullable String text, boolean bodiless) throws RejectedRequestException {
+  ContentType contentType(@Nullable String text, boolean bodiless) {
+    tolerated = null;
     if (text == null || bodiless || text.isBlank()) {
       return ContentTypes.APPLICATION_OCTET_STREAM;
     }
@@ -92,7 +98,8 @@ final class RequestReader {
     var parsed =
         org.apache.pekko.http.scaladsl.model.ContentType.parse(text.split(";", 2)[0].strip());
     if (parsed.isLeft()) {
-      throw new RejectedRequestException(400, "the Content-Type header is not a valid media type.");
+      tolerate(400, "the Content-Type header is not a valid media type.");
+      return ContentTypes.APPLICATION_OCTET_STREAM;
     }
     ContentType result = (ContentType) parsed.toOption().get();
     if (text.length() <= MAX_CACHED_LENGTH) {
@@ -154,28 +161,34 @@ final class RequestReader {
       RequestClient client)
       throws RejectedRequestException {
     try {
-      return new org.apache.pekko.http.scaladsl.model.HttpRequest(
-          (org.apache.pekko.http.scaladsl.model.HttpMethod) method,
-          target,
-          headers,
-          attributes(client),
-          (org.apache.pekko.http.scaladsl.model.RequestEntity) entity,
-          protocol);
+      org.apache.pekko.http.javadsl.model.HttpRequest request =
+          new org.apache.pekko.http.scaladsl.model.HttpRequest(
+              (org.apache.pekko.http.scaladsl.model.HttpMethod) method,
+              target,
+              headers,
+              attributes(client),
+              (org.apache.pekko.http.scaladsl.model.RequestEntity) entity,
+              protocol);
+      return tolerated == null
+          ? request
+          : request.addAttribute(RejectedRequest.UNLESS_PROXIED, tolerated);
     } catch (IllegalArgumentException conflict) {
       throw new RejectedRequestException(422, "the request method does not allow a body.");
     }
   }
 
   /** Returns the effective request URI, and records the target and its path in the client. */
-  private Uri uri(String target, String hostHeader, RequestClient client)
+  private Uri uri(String target, String authority, RequestClient client)
       throws RejectedRequestException {
     client.setTarget(target);
+    // A gRPC client sends its whole target as the authority, which can be a list of addresses.
+    String hostHeader = client.isGrpc() && authority.length() > MAX_HOST_LENGTH ? "" : authority;
     if (hostHeader.length() > MAX_HOST_LENGTH) {
       throw new RejectedRequestException(
           400, "the Host header exceeds the limit of " + MAX_HOST_LENGTH + " characters.");
     }
     if (!hostHeader.equals(hostText)) {
-      host = hostHeader.isEmpty() ? NO_HOST : parseHost(hostHeader);
+      host = hostHeader.isEmpty() ? NO_HOST : parseHost(hostHeader, client.isGrpc());
       hosts = seq(host);
       hostText = hostHeader;
       cachedTarget = null;
@@ -183,7 +196,7 @@ final class RequestReader {
     ParsedTarget parsed = cachedTarget;
     if (parsed == null || !parsed.text().equals(target)) {
       parsed = parseTarget(target);
-      cachedTarget = target.length() <= MAX_CACHED_LENGTH ? parsed : null;
+      cachedTarget = tolerated == null && target.length() <= MAX_CACHED_LENGTH ? parsed : null;
     }
     client.setPath(parsed.path());
     return parsed.uri();
@@ -194,13 +207,26 @@ final class RequestReader {
       Uri uri = RequestTarget.parse(target, host, hosts, secure);
       return new ParsedTarget(target, uri, RequestTarget.pathString(target, uri));
     } catch (IllegalUriException invalid) {
-      throw new RejectedRequestException(400, withPeriod(invalid.info().summary()));
+      String reason = withPeriod(invalid.info().summary());
+      int query = target.indexOf('?');
+      if (query < 0 || !target.startsWith("/")) {
+        throw new RejectedRequestException(400, reason);
+      }
+      tolerate(400, reason);
+      return parseTarget(target.substring(0, query));
     }
   }
 
-  private static Host parseHost(String text) throws RejectedRequestException {
+  private void tolerate(int status, String reason) {
+    tolerated = new RejectedRequestException(status, reason).problem();
+  }
+
+  private static Host parseHost(String text, boolean lenient) throws RejectedRequestException {
     if (org.apache.pekko.http.javadsl.model.HttpHeader.parse("Host", text) instanceof Host host) {
       return host;
+    }
+    if (lenient) {
+      return NO_HOST;
     }
     throw new RejectedRequestException(400, "the Host header is not a valid host name or address.");
   }
@@ -232,12 +258,17 @@ final class RequestReader {
     throw new RejectedRequestException(505, "unsupported HTTP version " + version + ".");
   }
 
-  private static HttpMethod method(String name) throws RejectedRequestException {
+  private HttpMethod method(String name) throws RejectedRequestException {
     Optional<HttpMethod> known = HttpMethods.lookup(name);
-    if (known.isEmpty()) {
+    if (known.isPresent()) {
+      return known.get();
+    }
+    // Some servers convert the method to uppercase, so "delete" could evade a rule for DELETE.
+    if (!name.matches("[A-Z][A-Z_-]{0,31}")) {
       throw new RejectedRequestException(501, "unknown request method.");
     }
-    return known.get();
+    tolerate(501, "unknown request method.");
+    return HttpMethods.custom(name, false, false, RequestEntityAcceptances.Expected);
   }
 
   private Seq<HttpHeader> headers(Iterator<Map.Entry<CharSequence, CharSequence>> all) {

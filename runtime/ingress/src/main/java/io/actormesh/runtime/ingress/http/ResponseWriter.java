@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.ClientConnection;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -232,9 +233,11 @@ final class ResponseWriter {
     if (stream == null) {
       return;
     }
+    // The client may still be reading the end of the body from its buffers.
+    markRequestEnded(
+        failure == null ? Math.min(stream.sentBytes(), ReadDeadline.MAX_BUFFERED_BYTES) : 0);
     stream = null;
     releaseRetained();
-    markRequestEnded(0);
     if (failure == null) {
       if (trailers == null) {
         output.finish();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.http.WebSocketMessage.Kind;
 import io.actormesh.runtime.memory.BufferAccount;
 import io.actormesh.runtime.memory.BufferClaim;
@@ -54,9 +55,9 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
   private boolean closeSent;
 
   private WebSocketConnection(
-      ChannelHandlerContext ctx, WebSocketLimits limits, BufferAccount account) {
+      ChannelHandlerContext ctx, WebSocketLimits limits, BufferAccount account, Ticker ticker) {
     this.maxMessage = limits.maxMessage();
-    this.keepAlive = new WebSocketKeepAlive(limits.pongTimeout());
+    this.keepAlive = new WebSocketKeepAlive(limits, ticker);
     this.partialMessage = account.newClaim();
     this.incoming =
         new BodyPublisher<>(
@@ -78,6 +79,7 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
     LoopTasks.run(
         channel.eventLoop(),
         () -> {
+          keepAlive.onWrite(message.length());
           // A blocked write can complete only if the client is reading. Treat its completion as a
           // sign that the client is alive, because the ping may be stuck behind the unread
           // messages.
@@ -99,7 +101,8 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
       HttpConnection http) {
     HttpServerContext server = http.context();
     WebSocketConnection connection =
-        new WebSocketConnection(ctx, server.sockets(), http.client().buffers());
+        new WebSocketConnection(
+            ctx, server.sockets(), http.client().buffers(), server.frames().ticker());
     long ping = server.sockets().pingInterval().toMillis();
     ctx.pipeline().remove(FramingGuard.class);
     ctx.pipeline()

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -11,7 +13,6 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.concurrent.Future;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebSocketKeepAlive extends ChannelInboundHandlerAdapter {
 
-  private final Duration pongTimeout;
+  private final ReadDeadline deadline;
+  private final Ticker ticker;
 
   /**
    * The payload of the latest ping, whose pong is deferred until the previous pong has been
@@ -33,8 +35,14 @@ final class WebSocketKeepAlive extends ChannelInboundHandlerAdapter {
   private @Nullable ChannelFuture ping;
   private @Nullable Future<?> timeout;
 
-  WebSocketKeepAlive(Duration pongTimeout) {
-    this.pongTimeout = pongTimeout;
+  WebSocketKeepAlive(WebSocketLimits limits, Ticker ticker) {
+    this.deadline = new ReadDeadline(limits.pongTimeout(), limits.minReadRate(), ticker.nowNanos());
+    this.ticker = ticker;
+  }
+
+  /** Records a message that the client must read before it can see the next ping. */
+  void onWrite(int bytes) {
+    deadline.onWrite(bytes, ticker.nowNanos());
   }
 
   /** Cancels the pong timeout, because the client has shown that it is alive. */
@@ -89,9 +97,13 @@ final class WebSocketKeepAlive extends ChannelInboundHandlerAdapter {
       ping = ctx.writeAndFlush(new PingWebSocketFrame());
     }
     if (timeout == null) {
+      onWrite(0);
       timeout =
           ctx.executor()
-              .schedule(() -> onTimeout(ctx), pongTimeout.toMillis(), TimeUnit.MILLISECONDS);
+              .schedule(
+                  () -> onTimeout(ctx),
+                  deadline.remainingNanos(ticker.nowNanos()),
+                  TimeUnit.NANOSECONDS);
     }
   }
 

@@ -3,6 +3,8 @@ package io.actormesh.runtime.ingress.problem;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,8 +64,19 @@ public final class ProblemJson {
       json.writeNumberField("value", problem.limit().value());
       json.writeEndObject();
     }
-    json.writeStringField("fix", problem.code().fix());
+    json.writeStringField("fix", fix(problem));
     json.writeStringField("requestId", requestId);
+  }
+
+  /**
+   * Returns the advice of the failure code, unless it would invite a retry of a request that may
+   * have run.
+   */
+  private static String fix(ProblemDetails problem) {
+    return problem.status() == RetryStatuses.UNKNOWN_OUTCOME
+            && problem.code().started() == Started.NO
+        ? "The request may have taken effect. Check its outcome before you send it again."
+        : problem.code().fix();
   }
 
   private static void writeAttempts(ProblemDetails problem, JsonGenerator json) throws IOException {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import static io.actormesh.runtime.ingress.proxy.ProxyRoute.MAX_DEADLINE;
+
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ExternalRequest;
 import io.actormesh.runtime.failure.FailureCode;
@@ -8,7 +10,9 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.telemetry.StreamEnd;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -34,9 +38,6 @@ final class ProxyCall implements ProxyRequestBody.Listener {
    */
   private static final long PREFETCH_MILLIS = 10;
 
-  /** The deadline of a call whose time limits this package enforces itself. */
-  private static final Duration MAX_DEADLINE = Duration.ofDays(1);
-
   private final ProxyRoute route;
   private final AttachedRequest request;
   private final String operation;
@@ -61,7 +62,9 @@ final class ProxyCall implements ProxyRequestBody.Listener {
     client.disableTimeout();
     client.abortOnHalfClose();
     Publisher<ByteString> source = client.body();
-    if (source == null && client.trailers().isEmpty()) {
+    if (request.exchange.head.webSocket()) {
+      startWebSocket();
+    } else if (source == null && client.trailers().isEmpty()) {
       send(strictBody(), null);
     } else {
       ProxyRequestBody streamed =
@@ -79,6 +82,14 @@ final class ProxyCall implements ProxyRequestBody.Listener {
     }
     client.whenClosed(reply::onClientGone);
     return reply.response();
+  }
+
+  /** Sends the handshake. Its body receives the client's bytes once the service has accepted it. */
+  private void startWebSocket() {
+    ProxyRequestBody frames = new ProxyRequestBody(loop, this, () -> EmptyHttpHeaders.INSTANCE);
+    body = frames;
+    reply.setRequestBody(frames);
+    send(frames.endPrefetch(), frames);
   }
 
   private ByteString strictBody() {
@@ -99,7 +110,7 @@ final class ProxyCall implements ProxyRequestBody.Listener {
     if (!sent) {
       endPrefetch();
     } else if (request.timeout() == null) {
-      reply.startDeadline(route.calls.policy().operation(operation).deadline());
+      reply.startDeadline(route.responseTimeout(operation));
     }
   }
 
@@ -134,16 +145,21 @@ final class ProxyCall implements ProxyRequestBody.Listener {
     try {
       request.reserveBodyMemory(received.size());
       request.onBodyRead(received.size());
-      boolean uploading = stream != null && !stream.isEnded();
+      boolean webSocket = request.exchange.head.webSocket();
+      boolean uploading = stream != null && !stream.isEnded() && !webSocket;
       CallOptions options = options(uploading);
       HttpHeaders headers = route.requestHeaders.headers(request, options.identity());
-      if (uploading) {
+      if (webSocket) {
+        headers.set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
+        reply.openStream(true);
+      } else if (stream != null && uploading) {
         request
             .http()
             .entity()
             .getContentLengthOption()
             .ifPresent(length -> headers.set(HttpHeaderNames.CONTENT_LENGTH, length));
-        reply.openStream();
+        // Only a gRPC call that stays open between messages is known to be a stream.
+        reply.openStream(route.settings.grpc() && !stream.firstMessage().isPartial());
         request.releasePermit();
       } else if (headers.containsValue(HttpHeaderNames.ACCEPT, "text/event-stream", true)) {
         request.checkStreamLimit();
@@ -160,7 +176,8 @@ final class ProxyCall implements ProxyRequestBody.Listener {
               UpstreamRequest.STREAM_RESPONSE);
       reply.await(
           route.calls.send(
-              new ExternalRequest(operation, http, true, forwardsTimeout(), null, null), options));
+              new ExternalRequest(operation, http, true, forwardsTimeout(), null, null), options),
+          http);
     } catch (RuntimeException rejected) {
       reply.fail(rejected);
     }
@@ -168,13 +185,13 @@ final class ProxyCall implements ProxyRequestBody.Listener {
 
   /**
    * Returns the options of the call. While a body is being uploaded, only the client's own deadline
-   * applies. The policy's deadline then starts at the end of the body.
+   * applies. The route's timeout then starts at the end of the body.
    */
   private CallOptions options(boolean uploading) {
     CallOptions options = request.callOptions();
     Duration timeout = request.timeout();
     if (timeout == null) {
-      return uploading ? options.withDeadline(MAX_DEADLINE) : options;
+      return options.withDeadline(uploading ? MAX_DEADLINE : route.responseTimeout(operation));
     }
     Duration left = timeout.minusNanos(route.ticker.nowNanos() - request.startedNanos());
     return options.withDeadline(left.compareTo(MAX_DEADLINE) < 0 ? left : MAX_DEADLINE);

@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.stream.OpenStream;
 import io.actormesh.runtime.link.http.ResponseStream;
+import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -56,18 +57,18 @@ final class ProxyReply implements ResponseRelay.Listener {
     requestBody = body;
   }
 
-  /** Counts the request as an open stream, unless it already is one. */
-  void openStream() {
+  /**
+   * Counts the request as an open stream, unless it already is one.
+   *
+   * @param mayReject whether the limit of open streams can reject the request
+   */
+  void openStream(boolean mayReject) {
     if (stream != null) {
       return;
     }
-    stream = call == null ? request.openStream() : request.openResponseStream();
+    stream = request.openFiniteStream(mayReject);
     stream.setAbortHandler(reason -> loop.execute(() -> abort(reason.end(), reason.problem())));
-    timeouts = new StreamTimeouts(route, loop, this::abort);
-    timeouts.watch(
-        () -> relay == null && requestBody != null && requestBody.isWaitingForClient(),
-        () -> requestBody != null && requestBody.isWaitingForService(),
-        () -> relay != null && relay.isWaitingForClient());
+    timeouts = new StreamTimeouts(route, operation, loop, stream, requestBody, this::abort);
   }
 
   /** Limits the time until the response headers arrive. */
@@ -77,17 +78,20 @@ final class ProxyReply implements ResponseRelay.Listener {
     }
   }
 
-  void await(CompletableFuture<UpstreamResponse> pending) {
+  void await(CompletableFuture<UpstreamResponse> pending, UpstreamRequest sent) {
     call = pending;
     var unused =
-        pending.whenComplete((result, failure) -> Loops.run(loop, () -> onResult(result, failure)));
+        pending.whenComplete(
+            (result, failure) -> Loops.run(loop, () -> onResult(sent, result, failure)));
   }
 
-  private void onResult(@Nullable UpstreamResponse result, Throwable failure) {
+  private void onResult(
+      UpstreamRequest sent, @Nullable UpstreamResponse result, Throwable failure) {
     if (result == null) {
       fail(failure);
       return;
     }
+    PublicUrls.rewrite(result, sent);
     ResponseStream body = result.stream();
     long expectedBytes = ProxyResponses.expectedBytes(result, request);
     if (body != null) {
@@ -112,9 +116,9 @@ final class ProxyReply implements ResponseRelay.Listener {
 
   private void startStreaming(UpstreamResponse result, ResponseStream body, long expectedBytes) {
     if (!ended) {
-      openStream();
+      openStream(false);
     }
-    if (ended || timeouts == null) {
+    if (ended || stream == null || timeouts == null) {
       body.cancel();
       return;
     }
@@ -126,9 +130,16 @@ final class ProxyReply implements ResponseRelay.Listener {
       Duration left = timeout.minusNanos(route.ticker.nowNanos() - request.startedNanos());
       timeouts.addDeadline(left, timeout, () -> true);
     }
-    timeouts.onResponseChunk();
     relay = new ResponseRelay(loop, body, expectedBytes, this);
-    response.complete(request.respond(route.responses.streamed(result, relay)));
+    timeouts.onResponse(relay);
+    if (ProxyResponses.isEndless(result)) {
+      stream.markEndless();
+    }
+    response.complete(
+        request.respond(
+            ProxyResponses.isUpgrade(result) && requestBody != null
+                ? route.responses.upgraded(result, relay, requestBody)
+                : route.responses.streamed(result, relay)));
   }
 
   void onRequestChunk(int bytes) {
@@ -143,7 +154,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     if (stream != null && timeouts != null) {
       stream.recordBytesSent(bytes);
       stream.recordElementsSent(1);
-      timeouts.onResponseChunk();
+      timeouts.onResponseChunk(bytes);
     }
   }
 

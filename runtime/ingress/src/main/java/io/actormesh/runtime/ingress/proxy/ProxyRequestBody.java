@@ -36,6 +36,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
 
   private final EventExecutor loop;
   private final Listener listener;
+  private final FirstMessage firstMessage = new FirstMessage();
   private final Supplier<HttpHeaders> trailerSource;
 
   /** The chunks that have not been delivered, preceded by the delivered ones while replayable. */
@@ -55,6 +56,10 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     this.loop = loop;
     this.listener = listener;
     this.trailerSource = trailerSource;
+  }
+
+  FirstMessage firstMessage() {
+    return firstMessage;
   }
 
   boolean isEnded() {
@@ -145,6 +150,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     }
     chunks.add(chunk);
     receivedBytes += chunk.size();
+    firstMessage.add(chunk);
     listener.onRequestChunk(chunk.size());
     if (prefetching && !isFull()) {
       requestChunk();

@@ -31,9 +31,9 @@ final class ProxyRequestHeaders {
   private static final AsciiString IDENTITY = AsciiString.cached("mesh-identity");
   private static final AsciiString REQUEST_ID = AsciiString.cached("x-request-id");
   private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
-  private static final AsciiString FORWARDED_HOST = AsciiString.cached("x-forwarded-host");
-  private static final AsciiString FORWARDED_PROTO = AsciiString.cached("x-forwarded-proto");
-  private static final AsciiString FORWARDED_PREFIX = AsciiString.cached("x-forwarded-prefix");
+  static final AsciiString FORWARDED_HOST = AsciiString.cached("x-forwarded-host");
+  static final AsciiString FORWARDED_PROTO = AsciiString.cached("x-forwarded-proto");
+  static final AsciiString FORWARDED_PREFIX = AsciiString.cached("x-forwarded-prefix");
 
   private final ProxyRouteSettings route;
   private final ClientAddresses proxies;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.proxy;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
+import io.actormesh.runtime.ingress.http.Tunnel;
 import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -61,6 +62,25 @@ final class ProxyResponses {
         .addAttribute(ResponseTrailers.KEY, body::trailers);
   }
 
+  /** Converts the response that accepts a WebSocket handshake. */
+  HttpResponse upgraded(
+      UpstreamResponse response, ResponseRelay outgoing, ProxyRequestBody incoming) {
+    return head(response)
+        .addHeader(RawHeader.create("Upgrade", "websocket"))
+        .addAttribute(PublishedBody.KEY, new PublishedBody(outgoing, OptionalLong.empty()))
+        .addAttribute(Tunnel.KEY, new Tunnel(incoming));
+  }
+
+  static boolean isUpgrade(UpstreamResponse response) {
+    return response.status() == 101;
+  }
+
+  /** Returns whether the response starts a WebSocket or a stream of server-sent events. */
+  static boolean isEndless(UpstreamResponse response) {
+    return isUpgrade(response)
+        || response.headers().get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/event-stream");
+  }
+
   /** Returns the trailers to forward. Netty refuses to write a trailer named {@code Trailer}. */
   List<HttpHeader> trailers(HttpHeaders received) {
     List<HttpHeader> trailers = fields(received);
@@ -114,7 +134,8 @@ final class ProxyResponses {
   /** Returns the number of body bytes that a response must have, or -1 if it is unspecified. */
   static long expectedBytes(UpstreamResponse response, AttachedRequest request) {
     boolean bodiless =
-        response.status() == 204
+        isUpgrade(response)
+            || response.status() == 204
             || response.status() == 304
             || request.http().method().value().equals("HEAD");
     return bodiless ? -1 : length(response).orElse(-1);

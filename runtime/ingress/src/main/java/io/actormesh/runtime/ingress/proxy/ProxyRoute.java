@@ -15,6 +15,8 @@ import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.policy.SessionPolicy;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -23,6 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A route to an external service. Immutable. */
 final class ProxyRoute {
+
+  /**
+   * The deadline of a call that has no timeout, or whose time limits this package enforces itself.
+   */
+  static final Duration MAX_DEADLINE = Duration.ofDays(1);
+
+  /** The default timeout of HTTP requests, which allows for long polls. */
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Pattern GRPC_METHOD = Pattern.compile("/\\w{1,128}");
 
@@ -64,12 +74,40 @@ final class ProxyRoute {
         || calls.policy().operation(operation).idempotent();
   }
 
+  /**
+   * Returns the maximum time until the response headers if the client sets no deadline. By default,
+   * such a gRPC call may wait as it would without a proxy.
+   */
+  Duration responseTimeout(String operation) {
+    Duration timeout =
+        configuredTimeout(operation).orElse(settings.grpc() ? MAX_DEADLINE : DEFAULT_TIMEOUT);
+    return timeout.compareTo(MAX_DEADLINE) < 0 ? timeout : MAX_DEADLINE;
+  }
+
+  /**
+   * Returns the time for which a stream may transfer no data. By default, a service may pause in a
+   * body for as long as before it.
+   */
+  Duration idleTimeout(String operation) {
+    Duration idle = ingress.connections().idleTimeout();
+    return settings
+        .idleTimeout()
+        .or(() -> configuredTimeout(operation).filter(timeout -> timeout.compareTo(idle) > 0))
+        .orElse(idle);
+  }
+
+  private Optional<Duration> configuredTimeout(String operation) {
+    return settings.timeout().or(() -> calls.configuredDeadline(operation));
+  }
+
   private void checkSupported(AttachedRequest request) {
-    if (request.exchange.head.webSocket()) {
+    HttpRequest http = request.http();
+    if (request.exchange.head.webSocket()
+        && !(http.method().value().equals("GET")
+            && http.protocol().value().equals("HTTP/1.1")
+            && http.entity().isKnownEmpty())) {
       throw ProxyProblems.invalid(
-          "WebSocket upgrades are not supported on the proxy route "
-              + label
-              + ". Connect to the service directly, or use server-sent events or gRPC streaming.");
+          "A WebSocket handshake must be an HTTP/1.1 GET request without a body.");
     }
     // Otherwise, a gRPC call could evade the access rules for its method through a prefix route.
     if (!settings.grpc() && resemblesGrpc(request.client().contentType())) {
@@ -127,6 +165,11 @@ final class ProxyRoute {
     @Override
     public SessionPolicy session(IngressWiring wiring) {
       return calls.policy().traffic().session();
+    }
+
+    @Override
+    public boolean verifiesAuthorization() {
+      return settings.verifyAuthorization();
     }
 
     @Override

@@ -37,6 +37,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
   private final ResponseStream source;
   private final long expectedBytes;
   private final Listener listener;
+  private final FirstMessage firstMessage = new FirstMessage();
   private @Nullable Subscriber<? super ByteString> client;
   private @Nullable Subscription subscription;
   private @Nullable List<HttpHeader> trailers;
@@ -55,6 +56,10 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
     this.loop = loop;
     this.source = source;
     this.listener = listener;
+  }
+
+  FirstMessage firstMessage() {
+    return firstMessage;
   }
 
   List<HttpHeader> trailers() {
@@ -131,6 +136,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
         loop,
         () -> {
           receivedBytes += chunk.size();
+          firstMessage.add(chunk);
           if (expectedBytes >= 0 && receivedBytes > expectedBytes) {
             listener.onLengthMismatch();
           } else if (client != null) {

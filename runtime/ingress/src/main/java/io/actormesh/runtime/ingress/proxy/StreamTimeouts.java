@@ -1,7 +1,10 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.ingress.stream.StreamSettings;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -11,34 +14,68 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The timers of a proxied request that has a streamed body. Used on the client's event loop. */
 final class StreamTimeouts {
 
   private static final long MAX_CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final ProxyRoute route;
-  private final EventExecutor loop;
-  private final BiConsumer<StreamEnd, ProblemDetails> abort;
-  private final List<ScheduledFuture<?>> timers = new ArrayList<>(3);
-  private long lastProgressNanos;
-  private long lastResponseChunkNanos;
+  /**
+   * The time for which a gRPC call can be open between messages before it counts as a subscription.
+   */
+  private static final long SUBSCRIPTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private final ProxyRoute route;
+  private final Duration idleTimeout;
+  private final EventExecutor loop;
+  private final OpenStream stream;
+  private final @Nullable ProxyRequestBody request;
+  private final BiConsumer<StreamEnd, ProblemDetails> abort;
+  private final ReadDeadline readDeadline;
+  private final List<ScheduledFuture<?>> timers = new ArrayList<>(3);
+  private @Nullable ResponseRelay response;
+  private long lastProgressNanos;
+
+  /** Starts checking for a stream that makes no progress. */
   StreamTimeouts(
-      ProxyRoute route, EventExecutor loop, BiConsumer<StreamEnd, ProblemDetails> abort) {
+      ProxyRoute route,
+      String operation,
+      EventExecutor loop,
+      OpenStream stream,
+      @Nullable ProxyRequestBody request,
+      BiConsumer<StreamEnd, ProblemDetails> abort) {
     this.route = route;
+    this.idleTimeout = route.idleTimeout(operation);
     this.loop = loop;
+    this.stream = stream;
+    this.request = request;
     this.abort = abort;
-    onResponseChunk();
+    this.lastProgressNanos = route.ticker.nowNanos();
+    this.readDeadline = route.ingress.stream().newReadDeadline(lastProgressNanos);
+    long interval =
+        Stream.of(
+                route.ingress.stream().writeTimeout(),
+                route.ingress.requests().bodyTimeout(),
+                idleTimeout)
+            .mapToLong(Duration::toNanos)
+            .reduce(MAX_CHECK_INTERVAL_NANOS, Math::min);
+    timers.add(loop.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.NANOSECONDS));
   }
 
   void onRequestChunk() {
     lastProgressNanos = route.ticker.nowNanos();
   }
 
-  void onResponseChunk() {
+  void onResponse(ResponseRelay relay) {
+    response = relay;
+    onResponseChunk(0);
+  }
+
+  void onResponseChunk(int bytes) {
     lastProgressNanos = route.ticker.nowNanos();
-    lastResponseChunkNanos = lastProgressNanos;
+    readDeadline.onWrite(bytes, lastProgressNanos);
   }
 
   /** Fails the request after the delay, if the condition still holds then. */
@@ -58,54 +95,72 @@ final class StreamTimeouts {
     timers.add(loop.schedule(expire, delay.toNanos(), TimeUnit.NANOSECONDS));
   }
 
+  private void check() {
+    long now = route.ticker.nowNanos();
+    if (response != null && response.isWaitingForClient()) {
+      lastProgressNanos = now;
+      checkReader(now);
+    } else {
+      checkQuiet(now - lastProgressNanos);
+    }
+    if (route.settings.grpc() && isStreamingCall(now - lastProgressNanos > SUBSCRIPTION_NANOS)) {
+      stream.markEndless();
+    }
+  }
+
+  private void checkReader(long nowNanos) {
+    StreamSettings settings = route.ingress.stream();
+    if ((!route.settings.grpc() || settings.hasFixedWriteTimeout())
+        && readDeadline.remainingNanos(nowNanos) < 0) {
+      abort.accept(
+          StreamEnd.STALLED,
+          ProxyProblems.timeout(
+              FailureCode.CALLER_LOST,
+              "The client read no data",
+              "ingress.stream.write-timeout",
+              settings.writeTimeout()));
+    }
+  }
+
+  /** Limits a pause in either body. The wait for the response headers has its own deadline. */
+  private void checkQuiet(long quietNanos) {
+    boolean grpc = route.settings.grpc();
+    boolean hasOwnTimeout = route.settings.idleTimeout().isPresent();
+    boolean awaitingUpload =
+        !grpc && response == null && request != null && request.isWaitingForClient();
+    boolean awaitingService =
+        (request != null && request.isWaitingForService())
+            || (response != null && (!grpc || hasOwnTimeout));
+    Duration bodyTimeout = route.ingress.requests().bodyTimeout();
+    if (awaitingUpload && quietNanos > bodyTimeout.toNanos()) {
+      abort.accept(
+          StreamEnd.INVALID,
+          ProxyProblems.timeout(
+              FailureCode.BODY_TIMEOUT,
+              "The client sent no data",
+              "ingress.body-timeout",
+              bodyTimeout));
+    } else if (awaitingService && quietNanos > idleTimeout.toNanos()) {
+      abort.accept(
+          StreamEnd.FAILED,
+          ProxyProblems.timeout(
+              FailureCode.DEADLINE,
+              "The service transferred no data",
+              hasOwnTimeout ? "ingress.proxy.idle-timeout" : "ingress.idle-timeout",
+              idleTimeout));
+    }
+  }
+
   /**
-   * Starts checking for a stream that makes no progress. A gRPC stream may be quiet for any time,
-   * unless the service blocks its request body.
-   *
-   * @param awaitingUpload whether the service waits for the client to send more of the request
-   * @param awaitingService whether the service has not accepted the previous request chunk
-   * @param awaitingReader whether the client has not accepted the previous response chunk
+   * Returns whether a gRPC call has a second message, or stays open for one, in either direction.
    */
-  void watch(
-      BooleanSupplier awaitingUpload,
-      BooleanSupplier awaitingService,
-      BooleanSupplier awaitingReader) {
-    Duration write = route.ingress.stream().writeTimeout();
-    Duration body = route.ingress.requests().bodyTimeout();
-    Duration idle = route.ingress.connections().idleTimeout();
-    Runnable check =
-        () -> {
-          long now = route.ticker.nowNanos();
-          boolean mayBeQuiet = route.settings.grpc() && !awaitingService.getAsBoolean();
-          long quietNanos = mayBeQuiet ? 0 : now - lastProgressNanos;
-          if (awaitingReader.getAsBoolean() && now - lastResponseChunkNanos > write.toNanos()) {
-            abort.accept(
-                StreamEnd.STALLED,
-                ProxyProblems.timeout(
-                    FailureCode.CALLER_LOST,
-                    "The client read no data",
-                    "ingress.stream.write-timeout",
-                    write));
-          } else if (awaitingUpload.getAsBoolean() && quietNanos > body.toNanos()) {
-            abort.accept(
-                StreamEnd.INVALID,
-                ProxyProblems.timeout(
-                    FailureCode.BODY_TIMEOUT,
-                    "The client sent no data",
-                    "ingress.body-timeout",
-                    body));
-          } else if (quietNanos > idle.toNanos()) {
-            abort.accept(
-                StreamEnd.FAILED,
-                ProxyProblems.timeout(
-                    FailureCode.DEADLINE,
-                    "The service transferred no data",
-                    "ingress.idle-timeout",
-                    idle));
-          }
-        };
-    long interval = Math.min(MAX_CHECK_INTERVAL_NANOS, Math.min(write.toNanos(), body.toNanos()));
-    timers.add(loop.scheduleWithFixedDelay(check, interval, interval, TimeUnit.NANOSECONDS));
+  private boolean isStreamingCall(boolean quiet) {
+    return (request != null
+            && (request.firstMessage().isFollowed()
+                || (quiet && !request.isEnded() && !request.firstMessage().isPartial())))
+        || (response != null
+            && (response.firstMessage().isFollowed()
+                || (quiet && response.firstMessage().isComplete())));
   }
 
   void cancel() {

@@ -39,6 +39,7 @@ public final class OpenStream implements UnreadResponse {
   private final @Nullable RequestClient client;
   private final @Nullable CallerBytes bytes;
   private final Runnable onEnd;
+  private volatile boolean finite;
   private volatile int closeCode = WebSocketCloseException.INTERNAL_ERROR;
   private final AtomicBoolean claimed = new AtomicBoolean();
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -52,18 +53,33 @@ public final class OpenStream implements UnreadResponse {
    * @param client the client that will read the stream, or null if it is unknown
    * @param bytes the client's bandwidth limit, or null if it is unlimited
    * @param onEnd runs once when the stream has ended
+   * @param finite whether a drain waits for the stream as it does for any request
    */
   OpenStream(
       OpenStreams streams,
       RouteObserver observer,
       @Nullable RequestClient client,
       @Nullable CallerBytes bytes,
-      Runnable onEnd) {
+      Runnable onEnd,
+      boolean finite) {
+    this.finite = finite;
     this.onEnd = onEnd;
     this.streams = streams;
     this.observer = observer;
     this.client = client;
     this.bytes = bytes;
+  }
+
+  boolean isFinite() {
+    return finite;
+  }
+
+  /**
+   * Records that the stream is a subscription, which a drain ends after {@code stream-patience}.
+   */
+  public void markEndless() {
+    finite = false;
+    streams.abortIfDraining(this);
   }
 
   /** Returns a flow that throttles elements to the client's bandwidth limit. */

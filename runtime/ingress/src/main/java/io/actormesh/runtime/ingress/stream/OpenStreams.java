@@ -51,15 +51,20 @@ public final class OpenStreams {
    * @throws InvalidRequestException if the limit of open streams is reached
    */
   public OpenStream open(RequestExchange exchange) {
-    return register(exchange, acquire(exchange));
+    return register(exchange, acquire(exchange), false);
   }
 
-  /** Opens a stream for a request that has already run; see {@link #acquireForResponse}. */
-  public OpenStream openForResponse(RequestExchange exchange) {
-    return register(exchange, acquireForResponse(exchange));
+  /**
+   * Opens a stream for a body that is assumed to end by itself.
+   *
+   * @param mayReject whether the limit of open streams can reject it; see {@link
+   *     #acquireForResponse}
+   */
+  public OpenStream openFinite(RequestExchange exchange, boolean mayReject) {
+    return register(exchange, mayReject ? acquire(exchange) : acquireForResponse(exchange), true);
   }
 
-  private OpenStream register(RequestExchange exchange, Share share) {
+  private OpenStream register(RequestExchange exchange, Share share, boolean finite) {
     RouteObserver observer =
         exchange.routeObserver == null ? RouteObserver.NONE : exchange.routeObserver;
     OpenStream stream =
@@ -68,13 +73,27 @@ public final class OpenStreams {
             observer,
             exchange.request.getAttribute(RequestClient.KEY).orElse(null),
             exchange.callerBytes,
-            exchange.retainBodyMemory());
+            exchange.retainBodyMemory(),
+            finite);
     streams.put(stream, share);
     observer.streamBegin();
-    if (aborting) {
+    abortIfDraining(stream);
+    return stream;
+  }
+
+  void abortIfDraining(OpenStream stream) {
+    if (aborting && !stream.isFinite()) {
       stream.abort(StreamEnd.DRAINED, drainingProblem());
     }
-    return stream;
+  }
+
+  /** Aborts the finite streams that remain at the end of a drain. */
+  void abortFinite() {
+    ProblemDetails problem =
+        ProblemDetails.of(
+            FailureCode.DRAINING,
+            "The node is draining, and the request did not complete within drain.patience.");
+    streams.keySet().forEach(each -> each.abort(StreamEnd.DRAINED, problem));
   }
 
   /**
@@ -124,13 +143,13 @@ public final class OpenStreams {
   }
 
   /**
-   * Aborts all open streams with a draining error. Streams that are opened later are aborted
-   * immediately.
+   * Aborts all open streams other than the finite ones with a draining error. Streams that are
+   * opened later are aborted immediately.
    */
   void abortAll() {
     aborting = true;
     abortStarted.complete(Done.getInstance());
-    streams.keySet().forEach(stream -> stream.abort(StreamEnd.DRAINED, drainingProblem()));
+    streams.keySet().forEach(this::abortIfDraining);
     if (count() == 0) {
       drained.complete(Done.getInstance());
     }

@@ -80,7 +80,8 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
   private final class Logic extends TimerGraphStageLogic {
 
     private ByteArrayOutputStream chunk = new ByteArrayOutputStream(512);
-    private final StreamIdleTimer idleTimer = new StreamIdleTimer(settings, settings.heartbeat());
+    private final StreamIdleTimer idleTimer =
+        new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos());
     private final AsyncCallback<Done> flush = createAsyncCallback(done -> flushSoon());
     private int chunkLimit = INITIAL_CHUNK_BYTES;
     private boolean flushing;
@@ -102,7 +103,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
           createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
       stream.setAbortHandler(abortCallback::invoke);
       encoder.writePrefix(chunk);
-      idleTimer.recordWrite(ticker.nowNanos());
+      idleTimer.recordWrite(0, ticker.nowNanos());
       scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
     }
 
@@ -161,6 +162,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
     private void write() {
       push(out, ByteString.fromArrayUnsafe(chunk.toByteArray()));
       stream.recordBytesSent(chunk.size());
+      idleTimer.recordWrite(chunk.size(), ticker.nowNanos());
       if (chunk.size() >= chunkLimit) {
         chunkLimit = Math.min(MAX_CHUNK_BYTES, 2 * chunkLimit);
       }
@@ -171,7 +173,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
       } else {
         chunk.reset();
       }
-      idleTimer.recordWrite(ticker.nowNanos());
+
       stream.recordElementsSent(elements);
       elements = 0;
       if (outcome == null && !hasBeenPulled(in) && !isClosed(in)) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.stream;
 
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import java.time.Duration;
 
 /**
@@ -10,14 +11,17 @@ final class StreamIdleTimer {
 
   private final long heartbeatNanos;
   private final long writeTimeoutNanos;
+  private final ReadDeadline deadline;
   private long lastWriteNanos;
 
-  StreamIdleTimer(StreamSettings settings, Duration heartbeat) {
+  StreamIdleTimer(StreamSettings settings, Duration heartbeat, long nowNanos) {
+    this.deadline = settings.newReadDeadline(nowNanos);
     this.heartbeatNanos = heartbeat.toNanos();
     this.writeTimeoutNanos = settings.writeTimeout().toNanos();
   }
 
-  void recordWrite(long nowNanos) {
+  void recordWrite(int bytes, long nowNanos) {
+    deadline.onWrite(bytes, nowNanos);
     lastWriteNanos = nowNanos;
   }
 
@@ -27,18 +31,18 @@ final class StreamIdleTimer {
   }
 
   /**
-   * Returns whether the write timeout has elapsed since the last write. If so, and the written data
-   * is still unread, the client is considered stalled.
+   * Returns whether the {@link ReadDeadline} has passed. If so, and the written data is still
+   * unread, the client is considered stalled.
    */
   boolean isStalled(long nowNanos) {
-    return nowNanos - lastWriteNanos >= writeTimeoutNanos;
+    return deadline.remainingNanos(nowNanos) <= 0;
   }
 
   /** Returns the delay until the next check, which is at least 1 ms. */
   Duration nextCheckDelay(long nowNanos) {
     long elapsed = nowNanos - lastWriteNanos;
     long untilHeartbeat = heartbeatNanos - elapsed;
-    long untilTimeout = writeTimeoutNanos - elapsed;
+    long untilTimeout = deadline.remainingNanos(nowNanos);
     long next =
         Math.min(
             untilHeartbeat > 0 ? untilHeartbeat : heartbeatNanos,

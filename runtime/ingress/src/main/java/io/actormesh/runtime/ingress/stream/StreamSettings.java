@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.stream;
 
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import java.time.Duration;
 
 /**
@@ -14,6 +15,8 @@ import java.time.Duration;
  * @param writeTimeout the maximum time that a client may leave pending data unread
  * @param pingInterval the idle time after which a WebSocket is pinged
  * @param drainTimeout how long streams may continue after the node starts to drain
+ * @param minReadRate the rate in bytes per second at which written data extends the write timeout,
+ *     or 0 if that timeout is fixed
  */
 public record StreamSettings(
     int maxOpen,
@@ -22,7 +25,22 @@ public record StreamSettings(
     int maxElement,
     Duration writeTimeout,
     Duration pingInterval,
-    Duration drainTimeout) {
+    Duration drainTimeout,
+    long minReadRate) {
+
+  private static final Duration AUTO_WRITE_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Creates settings with a fixed write timeout. */
+  public StreamSettings(
+      int maxOpen,
+      Duration heartbeat,
+      Duration retry,
+      int maxElement,
+      Duration writeTimeout,
+      Duration pingInterval,
+      Duration drainTimeout) {
+    this(maxOpen, heartbeat, retry, maxElement, writeTimeout, pingInterval, drainTimeout, 0);
+  }
 
   public StreamSettings {
     require(maxOpen >= 0, "max-open", maxOpen, ">= 0");
@@ -36,14 +54,28 @@ public record StreamSettings(
 
   public static StreamSettings of(NodeSettings node) {
     NodeSettings.IngressStream stream = node.ingress().stream();
+    boolean auto = stream.writeTimeout().isZero();
     return new StreamSettings(
         stream.maxOpen(),
         stream.heartbeat(),
         stream.retry(),
         stream.maxElement(),
-        stream.writeTimeout(),
+        auto ? AUTO_WRITE_TIMEOUT : stream.writeTimeout(),
         stream.pingInterval(),
-        node.drain().streamTimeout());
+        node.drain().streamTimeout(),
+        auto ? node.ingress().minReadRate() : 0);
+  }
+
+  public ReadDeadline newReadDeadline(long nowNanos) {
+    return new ReadDeadline(writeTimeout, minReadRate, nowNanos);
+  }
+
+  /**
+   * Returns whether the write timeout is configured. Only then does it apply to gRPC clients, which
+   * prove by answering pings that they are alive.
+   */
+  public boolean hasFixedWriteTimeout() {
+    return minReadRate == 0;
   }
 
   private static boolean isPositive(Duration duration) {

@@ -62,7 +62,8 @@ public final class StreamShutdown {
         streams
             .drained()
             .thenRun(() -> schedule(FLUSH_DELAY, () -> finished.complete(Done.done())));
-    schedule(timeout.minus(delivery.dividedBy(4)), () -> finished.complete(Done.done()));
+    schedule(timeout.minus(delivery.dividedBy(4)), streams::abortFinite);
+    schedule(timeout.minus(delivery.dividedBy(8)), () -> finished.complete(Done.done()));
     return finished.thenApply(
         done -> nonNegative(timeout.minusNanos(ticker.nowNanos() - startNanos)));
   }

@@ -75,7 +75,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
   private final class Logic extends TimerGraphStageLogic {
 
     private final StreamIdleTimer idleTimer =
-        new StreamIdleTimer(settings, settings.writeTimeout());
+        new StreamIdleTimer(settings, settings.writeTimeout(), ticker.nowNanos());
     private @Nullable StreamEnd outcome;
     private @Nullable String failureMessage;
 
@@ -93,7 +93,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
       AsyncCallback<OpenStream.Abort> abortCallback =
           createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
       stream.setAbortHandler(abortCallback::invoke);
-      idleTimer.recordWrite(ticker.nowNanos());
+      idleTimer.recordWrite(0, ticker.nowNanos());
       scheduleOnce(Timer.STALLED, idleTimer.nextCheckDelay(ticker.nowNanos()));
     }
 
@@ -127,7 +127,7 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
 
     private void write(String message) {
       push(out, message);
-      idleTimer.recordWrite(ticker.nowNanos());
+      idleTimer.recordWrite(message.length(), ticker.nowNanos());
     }
 
     private void endEarly(StreamEnd streamEnd, ProblemDetails problem) {
