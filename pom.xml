@@ -682,6 +682,7 @@
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
                 <include>io/actormesh/grpc/client/*.java</include>
+                <include>io/actormesh/grpc/testkit/*.java</include>
                 <include>io/actormesh/membership/*.java</include>
                 <include>io/actormesh/router/*.java</include>
                 <include>io/actormesh/router/balance/*.java</include>

@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  *
  * <p>On a type that is listed in {@code storing(...)}, a former name can be prefixed with the
  * service that stored the type, as in {@code "archive/Person"}. The annotation does not affect
- * messages sent between nodes or over HTTP.
+ * messages sent between nodes or over HTTP. For gRPC clients, also add {@link ProtoNumber}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

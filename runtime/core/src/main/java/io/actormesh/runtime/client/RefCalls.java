@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeStats;
 import java.time.Duration;
@@ -113,7 +114,7 @@ final class RefCalls {
   /** Sends a failure to a reply reference. Returns false if the reference cannot accept one. */
   private boolean tryFail(ActorRef<Object> replyTo, boolean status, Throwable failure) {
     if (status && failure instanceof Rejected rejected) {
-      replyTo.tell(StatusReply.error(rejected.detail().message()));
+      replyTo.tell(StatusError.toReply(rejected.detail().message()));
     } else if (VirtualRef.isTemporary(replyTo)
         || environment.observation().contextOf().apply(replyTo).isPresent()) {
       replyTo.tell(new Status.Failure(failure));

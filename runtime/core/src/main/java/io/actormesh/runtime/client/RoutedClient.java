@@ -15,6 +15,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.replay.DeliveryScope;
 import java.time.Duration;
 import java.util.function.Function;
@@ -281,7 +282,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
     MeshFailure failure = reply == null ? outcome.failure() : null;
     StatusReply<?> error =
         asStatus && failure instanceof Rejected
-            ? StatusReply.error(failure.detail().message())
+            ? StatusError.toReply(failure.detail().message())
             : null;
     DeliveryCall delivery = call.delivery;
     if (delivery != null) {

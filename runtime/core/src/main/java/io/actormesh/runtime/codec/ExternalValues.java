@@ -43,4 +43,14 @@ public final class ExternalValues {
   public static String oneOf(List<String> names) {
     return "one of [" + Expected.names(names) + "]";
   }
+
+  /**
+   * Parses the values of a header that is bound to a component.
+   *
+   * @param label the name of the header in error messages
+   */
+  public static Object headerValue(Shape shape, List<String> values, String label) {
+    return JsonParameters.headerValue(
+        shape, JsonParameters.parserFor(shape).orElseThrow(), values, label);
+  }
 }

@@ -79,8 +79,7 @@ final class JsonParameters {
    * Parses the values of a header or cookie. The parser's error message is replaced, because it can
    * quote a credential, and error messages are written to the access log.
    */
-  private static Object headerValue(
-      Shape shape, MapKeyText parser, List<String> values, String header) {
+  static Object headerValue(Shape shape, MapKeyText parser, List<String> values, String header) {
     try {
       return value(shape, parser, values);
     } catch (FieldProblem problem) {
@@ -132,7 +131,7 @@ final class JsonParameters {
    * Returns the parser for one parameter value, or empty if the shape (or its element type, for a
    * collection) has no text form.
    */
-  private static Optional<MapKeyText> parserFor(Shape shape) {
+  static Optional<MapKeyText> parserFor(Shape shape) {
     if (shape instanceof Shape.Maybe maybe) {
       return parserFor(maybe.value());
     }

@@ -77,4 +77,22 @@ public enum GrpcStatus {
       default -> code.httpStatus() == 503 ? UNAVAILABLE : INTERNAL;
     };
   }
+
+  /** Returns whether the status reports a fault or an outage, as opposed to a rejected request. */
+  public boolean isServerError() {
+    return httpStatus >= 500;
+  }
+
+  /** Returns the equivalent of the HTTP status that a route declares for error replies. */
+  public static GrpcStatus ofErrorStatus(int status) {
+    return switch (status) {
+      case 400 -> INVALID_ARGUMENT;
+      case 401 -> UNAUTHENTICATED;
+      case 403 -> PERMISSION_DENIED;
+      case 404, 410 -> NOT_FOUND;
+      case 409 -> ALREADY_EXISTS;
+      case 416 -> OUT_OF_RANGE;
+      default -> FAILED_PRECONDITION;
+    };
+  }
 }

@@ -1,5 +1,10 @@
 package io.actormesh.grpc.client;
 
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.grpc.StatusError;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,10 +13,19 @@ import java.util.TreeMap;
  * The failure of a call that an external gRPC service ended with a status other than {@code OK}.
  * The service may have processed the request. A call without a status, such as a call that found no
  * endpoint, fails with a {@link io.actormesh.runtime.failure.MeshFailure} instead.
+ *
+ * <p>A service that replies with this exception in {@code StatusReply.error} gives its own gRPC
+ * clients the same status.
  */
 public final class GrpcException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
+
+  static {
+    StatusError.register(
+        GrpcException.class,
+        error -> new StatusError(GrpcStatus.valueOf(error.code.name()), error.description));
+  }
 
   private final GrpcCode code;
   private final String description;
@@ -30,6 +44,18 @@ public final class GrpcException extends RuntimeException {
     this.code = code;
     this.description = description;
     trailers.forEach(trailer -> this.trailers.putIfAbsent(trailer.getKey(), trailer.getValue()));
+  }
+
+  /**
+   * Creates the error with which a service chooses its status, as in {@code
+   * StatusReply.error(GrpcException.of(GrpcCode.NOT_FOUND, "No such order"))}.
+   */
+  public static GrpcException of(GrpcCode code, String description) {
+    return new GrpcException(
+        "The call",
+        requireNonNull(code, "code"),
+        requireNonNull(description, "description"),
+        List.of());
   }
 
   /** Returns the status code. */

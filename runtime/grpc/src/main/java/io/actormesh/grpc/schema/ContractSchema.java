@@ -20,6 +20,7 @@ final class ContractSchema<C> implements ServiceSchema<C> {
   private final String fullName;
   private final List<MethodSchema<C>> methods;
   private final ProtoFile file;
+  private final List<String> warnings;
 
   // Concurrent callers may each build these values. The results are equal.
   private volatile @Nullable String text;
@@ -37,6 +38,7 @@ final class ContractSchema<C> implements ServiceSchema<C> {
         operations.stream()
             .map(operation -> new OperationSchema<>(fullName, operation, service.routes(), types))
             .toList();
+    this.warnings = types.numbers().warnings();
     this.methods = List.copyOf(mapped);
     this.file = new ProtoFile(contract, mapped, service.passesEntityKey());
   }
@@ -92,5 +94,10 @@ final class ContractSchema<C> implements ServiceSchema<C> {
     methods.forEach(method -> symbols.add(fullName + "." + method.name()));
     file.types().forEach(type -> symbols.add(file.fullName(type)));
     return symbols;
+  }
+
+  @Override
+  public List<String> warnings() {
+    return warnings;
   }
 }

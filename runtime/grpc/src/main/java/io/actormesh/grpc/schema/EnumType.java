@@ -4,14 +4,17 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A protobuf enum. Its value 0 means "unspecified" and has no Java constant. */
@@ -22,19 +25,38 @@ final class EnumType extends NamedType {
   private final int[] numbers;
   private List<String> valueNames = List.of();
 
-  EnumType(Shape.Constants shape) {
+  EnumType(Shape.Constants shape, FieldNumbers chosen) {
     super(TypeLabel.of(shape));
     this.javaType = shape.rawType();
     this.constants = shape.constants();
     this.numbers = new int[constants.size()];
     for (int i = 0; i < numbers.length; i++) {
       Enum<?> constant = constants.get(i);
-      numbers[i] = FieldNumbers.of(constant.name());
+      numbers[i] =
+          chosen.choose(
+              javaType.getSimpleName() + "." + constant.name(),
+              annotations(constant),
+              FieldNumbers.of(constant.name()),
+              formerNumbers(constant));
       Enum<?> other = byNumber.put(numbers[i], constant);
       if (other != null) {
         throw FieldNumbers.collision(javaType.getName(), other.name(), constant.name());
       }
     }
+    constants.forEach(
+        constant ->
+            formerNumbers(constant).forEach(number -> byNumber.putIfAbsent(number, constant)));
+  }
+
+  private static List<Annotation> annotations(Enum<?> constant) {
+    return Stream.of(constant.getDeclaringClass().getFields())
+        .filter(field -> field.getName().equals(constant.name()))
+        .flatMap(field -> Stream.of(field.getAnnotations()))
+        .toList();
+  }
+
+  private static List<Integer> formerNumbers(Enum<?> constant) {
+    return FormerNames.ofConstant(constant).stream().map(FieldNumbers::of).toList();
   }
 
   /** Returns the name of the value 0. */

@@ -43,6 +43,16 @@ class MessageType extends NamedType {
    * called once before first use.
    */
   final void define(List<ProtoField> declared, Assembler valueAssembler) {
+    define(declared, Map.of(), valueAssembler);
+  }
+
+  /**
+   * Sets fields that requests can also set by other numbers.
+   *
+   * @param aliases the position of a field for each additional number
+   */
+  final void define(
+      List<ProtoField> declared, Map<Integer, Integer> aliases, Assembler valueAssembler) {
     Map<Integer, Integer> byNumber = new TreeMap<>();
     for (int i = 0; i < declared.size(); i++) {
       Integer other = byNumber.put(declared.get(i).number(), i);
@@ -51,6 +61,7 @@ class MessageType extends NamedType {
             label().name(), declared.get(other).javaName(), declared.get(i).javaName());
       }
     }
+    aliases.forEach(byNumber::putIfAbsent);
     byNumber.values().removeIf(position -> !declared.get(position).input());
     numbers = byNumber.keySet().stream().mapToInt(Integer::intValue).toArray();
     positions = byNumber.values().stream().mapToInt(Integer::intValue).toArray();

@@ -2,6 +2,8 @@ package io.actormesh.grpc.schema;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.contract.Operation;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,15 @@ public interface MethodSchema<C> {
    * Decodes the request of a unary or server-streaming call, or the head of a client stream. For a
    * client stream without a head, pass an empty array. The reply reference of the result is null,
    * and its streamed argument is a placeholder; see {@link Operation#withArgument}.
+   *
+   * @param metadata the values of the components that the call's metadata sets, by component name
    */
-  C decodeRequest(byte[] bytes, int offset, int length);
+  C decodeRequest(byte[] bytes, int offset, int length, Map<String, List<String>> metadata);
+
+  /** Decodes a request that has no bound metadata. */
+  default C decodeRequest(byte[] bytes, int offset, int length) {
+    return decodeRequest(bytes, offset, length, Map.of());
+  }
 
   /**
    * Fails if a route binds the entity key to a component whose value in the message differs from

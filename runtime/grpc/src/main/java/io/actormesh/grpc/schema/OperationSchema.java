@@ -25,6 +25,7 @@ final class OperationSchema<C> implements MethodSchema<C> {
 
   private final MessageType request;
   private final MessageType reply;
+  private final RecordMapper mapper;
 
   /** The content of a message of a client stream that has a head. */
   private record Part(boolean isHead, Object value) {}
@@ -38,8 +39,8 @@ final class OperationSchema<C> implements MethodSchema<C> {
     this.name = Identifiers.ofWireName(operation.name());
     this.path = "/" + serviceName + "/" + name;
     this.components = new MessageType(label(operation.streamsArgument() ? "Head" : "Request"));
-    new RecordMapper(operation.message(), types)
-        .defineRequest(components, operation, boundComponents(own));
+    this.mapper = new RecordMapper(operation.message(), types);
+    mapper.defineRequest(components, boundComponents(own));
     this.hasHead = operation.streamsArgument() && !components.fields().isEmpty();
     this.request =
         operation
@@ -115,13 +116,24 @@ final class OperationSchema<C> implements MethodSchema<C> {
   }
 
   @Override
-  public C decodeRequest(byte[] bytes, int offset, int length) {
-    return operation
-        .messageType()
-        .cast(
-            hasHead
-                ? decodePart(bytes, offset, length, true)
-                : components.decode(bytes, offset, length));
+  public C decodeRequest(byte[] bytes, int offset, int length, Map<String, List<String>> metadata) {
+    Object states =
+        hasHead
+            ? decodePart(bytes, offset, length, true)
+            : components.decode(bytes, offset, length);
+    try {
+      return operation
+          .messageType()
+          .cast(
+              mapper.assemble(
+                  components,
+                  (Object[]) states,
+                  metadata,
+                  values -> operation.create(values, null)));
+    } catch (RuntimeException thrown) {
+      FieldProblem problem = ProtoInput.whileReading(thrown);
+      throw (hasHead ? problem.inField("head") : problem).toCodecException();
+    }
   }
 
   @Override

@@ -7,11 +7,15 @@ import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
-import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
+import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,6 +33,9 @@ final class RecordMapper {
   private final ObjectMapping mapping;
   private final List<ProtoField> fields = new ArrayList<>();
 
+  /** The position of each renamed field, by the number of a former name. */
+  private final Map<Integer, Integer> formerNumbers = new HashMap<>();
+
   /** The position of the field that sets each component, or {@link #NO_FIELD}. */
   private final int[] sources;
 
@@ -45,18 +52,19 @@ final class RecordMapper {
   }
 
   /**
-   * Defines the request of an operation, which never occurs in a reply.
+   * Defines the request of an operation, which never occurs in a reply. It decodes to the states of
+   * its fields, which {@link #assemble} combines with the metadata.
    *
    * @param bound the components that a route sets from its URL or its whole body. HTTP clients can
    *     set them even if they are not fields of the JSON object
    */
-  void defineRequest(MessageType message, Operation<?> operation, Set<String> bound) {
+  void defineRequest(MessageType message, Set<String> bound) {
     for (JsonField property : mapping.components()) {
       if (property.inRequests() || bound.contains(property.javaName())) {
         addProperty(property, true, false);
       }
     }
-    message.define(fields, assembler(components -> operation.create(components, null)));
+    message.define(fields, formerNumbers, (type, states) -> states);
   }
 
   /** Defines a value that a request or reply contains. */
@@ -73,8 +81,9 @@ final class RecordMapper {
     addProperties(creator == null, !single.annotated());
     message.define(
         fields,
+        formerNumbers,
         creator == null
-            ? assembler(shape::create)
+            ? (type, states) -> assemble(type, states, Map.of(), shape::create)
             : (type, states) -> ExternalValues.create(shape, creator, type.value(states, 0)));
   }
 
@@ -128,12 +137,25 @@ final class RecordMapper {
     // A getter whose type differs from its field's type needs a separate protobuf field.
     boolean converted = computed && mapping.component(javaName).isPresent();
     String jsonName = converted ? javaName + "Output" : javaName;
+    List<Annotation> annotations =
+        computed ? List.of() : shape.declaration(component).annotations();
+    List<Integer> former =
+        computed
+            ? List.of()
+            : FormerNames.ofComponent(shape, component).stream().map(FieldNumbers::of).toList();
+    former.forEach(number -> formerNumbers.put(number, fields.size()));
     fields.add(
         new ProtoField(
             Identifiers.snakeCase(jsonName),
             jsonName,
             javaName,
-            FieldNumbers.of(converted ? javaName + "()" : javaName),
+            types
+                .numbers()
+                .choose(
+                    shape.rawType().getSimpleName() + "." + javaName,
+                    annotations,
+                    FieldNumbers.of(converted ? javaName + "()" : javaName),
+                    former),
             codec,
             input,
             output ? getter(property) : null));
@@ -149,21 +171,51 @@ final class RecordMapper {
     };
   }
 
-  private MessageType.Assembler assembler(Function<@Nullable Object[], Object> constructor) {
-    return (message, states) -> {
-      @Nullable Object[] components = new Object[sources.length];
-      for (int i = 0; i < components.length; i++) {
-        int field = sources[i];
+  /**
+   * Creates the Java value from the states of the fields.
+   *
+   * @param metadata the values that the call's metadata binds, by component name
+   */
+  Object assemble(
+      MessageType message,
+      @Nullable Object[] states,
+      Map<String, List<String>> metadata,
+      Function<@Nullable Object[], Object> constructor) {
+    @Nullable Object[] components = new Object[sources.length];
+    for (int i = 0; i < components.length; i++) {
+      int field = sources[i];
+      boolean absent = field == NO_FIELD || states[field] == null;
+      List<String> bound =
+          metadata.isEmpty() ? null : metadata.get(shape.components().get(i).name());
+      if (bound != null) {
         components[i] =
-            field == NO_FIELD || (defaulted[i] && states[field] == null)
+            bind(shape.components().get(i), bound, absent ? null : message.value(states, field));
+      } else {
+        components[i] =
+            absent && (field == NO_FIELD || defaulted[i])
                 ? ExternalValues.missingValue(shape, i)
                 : message.value(states, field);
       }
-      try {
-        return constructor.apply(components);
-      } catch (RuntimeException rejected) {
-        throw FieldProblem.rejectedBy(shape, rejected);
+    }
+    try {
+      return constructor.apply(components);
+    } catch (RuntimeException rejected) {
+      throw FieldProblem.rejectedBy(shape, rejected);
+    }
+  }
+
+  private static Object bind(
+      CompositeShape.Component component, List<String> metadata, @Nullable Object inMessage) {
+    try {
+      Object value = ExternalValues.headerValue(component.shape(), metadata, "metadata entry");
+      // Some clients encode a string field even if it is empty.
+      if (inMessage != null && !inMessage.equals("") && !Objects.deepEquals(inMessage, value)) {
+        throw FieldProblem.unreadable(
+            "differs from the metadata entry that is bound to it; set only one of them");
       }
-    };
+      return value;
+    } catch (FieldProblem problem) {
+      throw problem.inField(Identifiers.snakeCase(component.name()));
+    }
   }
 }

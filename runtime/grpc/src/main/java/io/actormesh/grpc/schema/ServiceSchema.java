@@ -49,4 +49,7 @@ public interface ServiceSchema<C> {
 
   /** Returns the fully qualified names of the service, its methods, messages and enums. */
   Set<String> symbols();
+
+  /** Returns the changes to the contract that may have broken existing clients. */
+  List<String> warnings();
 }

@@ -1,6 +1,7 @@
 package io.actormesh.grpc.schema;
 
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
@@ -15,6 +16,7 @@ final class TypeMapper {
   private static final int WRAPPED = 1;
 
   private final Map<String, NamedType> types = new HashMap<>();
+  private final FieldNumbers numbers = new FieldNumbers();
 
   /**
    * The contract's own shapes by type key. The result type of a getter is read without the
@@ -30,6 +32,10 @@ final class TypeMapper {
           .filter(shape -> !shape.equals(operation.message()))
           .forEach(shape -> declared.putIfAbsent(TypeLabel.of(shape).key(), shape));
     }
+  }
+
+  FieldNumbers numbers() {
+    return numbers;
   }
 
   /** Returns the type of a reply or stream element, which gRPC requires to be a message. */
@@ -80,7 +86,7 @@ final class TypeMapper {
 
   private NamedType create(TypeLabel label, Shape shape) {
     if (shape instanceof Shape.Constants constants) {
-      return register(new EnumType(constants));
+      return register(new EnumType(constants, numbers));
     }
     if (shape instanceof CompositeShape composite) {
       MessageType message = register(new MessageType(label));
@@ -105,9 +111,14 @@ final class TypeMapper {
   }
 
   private ProtoField member(UnionShape.Member member) {
+    Class<?> subtype = member.shape().rawType();
     return OneofType.member(
         Identifiers.camelCase(member.name()),
-        FieldNumbers.ofTag(member.id()),
+        numbers.choose(
+            subtype.getSimpleName(),
+            List.of(subtype.getAnnotations()),
+            FieldNumbers.ofTag(member.id()),
+            FormerNames.ofType(subtype).stream().map(FieldNumbers::of).toList()),
         type(member.shape()));
   }
 

@@ -37,8 +37,10 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   private final ServiceSchema<C> service;
   private final MethodSchema<C> method;
   private final Operation<C> operation;
+  private final MethodRoutes<C> routes;
 
-  ContractMethod(ServiceSchema<C> service, MethodSchema<C> method) {
+  ContractMethod(ServiceSchema<C> service, MethodSchema<C> method, MethodRoutes<C> routes) {
+    this.routes = routes;
     this.service = service;
     this.method = method;
     this.operation = method.operation();
@@ -52,7 +54,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       if (operation.streamsReply()) {
         var unused = call.openStream();
       }
-      SingleRequest.read(call, message -> invokeAfterRead(call, decodeRequest(message, key)));
+      SingleRequest.read(call, message -> invokeAfterRead(call, decodeRequest(call, message, key)));
       return;
     }
     StreamedRequest request = new StreamedRequest(call);
@@ -61,7 +63,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
             invoke(
                 call,
                 operation.withArgument(
-                    decodeRequest(head, key), request.elements(this::decodeElement)));
+                    decodeRequest(call, head, key), request.elements(this::decodeElement)));
     if (method.hasHead()) {
       request.readHead(onHead);
     } else {
@@ -145,12 +147,18 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     return (Source<Object, NotUsed>) reply;
   }
 
-  private C decodeRequest(GrpcMessage message, @Nullable String key) {
+  private C decodeRequest(GrpcCall call, GrpcMessage message, @Nullable String key) {
     try {
-      C request = method.decodeRequest(message.bytes(), message.offset(), message.length());
+      C request =
+          method.decodeRequest(
+              message.bytes(),
+              message.offset(),
+              message.length(),
+              routes.readMetadata(call.request));
       if (key != null) {
         method.checkKey(request, key);
       }
+      routes.authorize(call.request, request, key);
       return request;
     } catch (CodecException invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));

@@ -1,5 +1,6 @@
 package io.actormesh.grpc.server;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
@@ -25,6 +26,7 @@ record GrpcRoute(
     String service,
     String operation,
     boolean idempotent,
+    int errorStatus,
     @Nullable RouteAccess guard,
     Consumer<GrpcCall> handler)
     implements AttachedRoute {
@@ -37,7 +39,8 @@ record GrpcRoute(
         path.startsWith("/" + HealthService.NAME)
             ? rules.ofInfrastructure(request)
             : rules.ofPublic(request);
-    return new GrpcRoute(context, label(path), "", "", true, guard, handler);
+    return new GrpcRoute(
+        context, label(path), "", "", true, FailureCode.REJECTED.httpStatus(), guard, handler);
   }
 
   static String label(String path) {

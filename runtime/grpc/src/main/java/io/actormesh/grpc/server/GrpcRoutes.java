@@ -9,7 +9,6 @@ import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.RequestExchange;
 import io.actormesh.runtime.ingress.RouteMatcher;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
-import io.actormesh.runtime.ingress.route.Route;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,13 +51,12 @@ final class GrpcRoutes implements RouteMatcher {
   private <C> ServiceSchema<C> add(ExposedService<C> service) {
     ServiceSchema<C> schema = ServiceSchema.of(service);
     String name = service.contract().name();
+    schema
+        .warnings()
+        .forEach(warning -> LOG.warn("gRPC mapping of service '{}': {}", name, warning));
     for (MethodSchema<C> method : schema.methods()) {
       Operation<C> operation = method.operation();
-      List<GuardedRoute> httpRoutes =
-          service.routes().stream()
-              .filter(route -> route.operation().equals(operation))
-              .map(Route::guarded)
-              .toList();
+      MethodRoutes<C> routes = new MethodRoutes<>(service, operation, context.accessRules());
       GuardedRoute alias = new GuardedRoute("POST", method.path(), name, operation.name());
       add(
           method.path(),
@@ -68,8 +66,9 @@ final class GrpcRoutes implements RouteMatcher {
               name,
               operation.name(),
               operation.idempotent(),
-              context.accessRules().ofAlias(alias, httpRoutes),
-              new ContractMethod<>(schema, method)));
+              routes.errorStatus(),
+              context.accessRules().ofAlias(alias, routes.guarded()),
+              new ContractMethod<>(schema, method, routes)));
     }
     return schema;
   }

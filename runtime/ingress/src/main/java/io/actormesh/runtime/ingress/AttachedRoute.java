@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
@@ -44,6 +45,11 @@ public interface AttachedRoute {
   /** Returns the sticky session policy of the service. */
   default SessionPolicy session(IngressWiring wiring) {
     return wiring.sessions().apply(service());
+  }
+
+  /** Returns the HTTP status for {@code StatusReply.error}. */
+  default int errorStatus() {
+    return FailureCode.REJECTED.httpStatus();
   }
 
   /** Returns whether a client may repeat the request even if it has started. */

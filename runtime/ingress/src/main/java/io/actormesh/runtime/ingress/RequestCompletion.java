@@ -4,7 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
@@ -224,6 +224,9 @@ public final class RequestCompletion {
         problem = retrySafety.apply(problem, exchange.route);
       }
     } else if (exchange.attached != null && !exchange.service().isEmpty()) {
+      if (problem.code() == FailureCode.REJECTED) {
+        problem = problem.status(exchange.attached.errorStatus());
+      }
       if (problem.service().isEmpty()) {
         problem = problem.target(exchange.service(), exchange.operation());
       }
@@ -238,13 +241,18 @@ public final class RequestCompletion {
     if (cause instanceof MeshFailure || problem.code() == FailureCode.REPLY_NOT_SERIALIZABLE) {
       problem = serviceErrors.redact(problem, exchange.head.requestId());
     }
+    if (exchange.cluster != null && problem.chosenStatus() != null) {
+      problem =
+          problem.withDetail(
+              StatusError.textOf(new StatusError(problem.chosenStatus(), problem.detail())));
+    }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
     if (retryable && problem.retryAfter() == null) {
       problem = problem.retryAfter(DEFAULT_RETRY_AFTER);
     }
     if (exchange.isGrpc()) {
       exchange.grpcProblem = problem;
-      exchange.grpcStatus = GrpcStatus.of(problem.code());
+      exchange.grpcStatus = problem.grpcStatus();
     }
     return problem;
   }

@@ -8,6 +8,7 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.reply.ReplySender;
 import io.actormesh.runtime.replay.DeliveryTag;
@@ -146,7 +147,7 @@ final class DeduplicatedOperation {
           Object value = entry.isErased() ? onlyReply : replies.decode(entry.reply().toArray());
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
-        case REJECTED -> statusReply ? StatusReply.error(entry.reply().utf8String()) : null;
+        case REJECTED -> statusReply ? StatusError.toReply(entry.reply().utf8String()) : null;
         case APPLIED, POSSIBLY_APPLIED -> null;
       };
     } catch (CodecException incompatible) {

@@ -1,7 +1,14 @@
 package io.actormesh.runtime.host.reply;
 
+import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.failure.Draining;
+import io.actormesh.runtime.failure.EndpointLost;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.NoRoute;
+import io.actormesh.runtime.failure.Overloaded;
+import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import java.util.concurrent.CompletionException;
@@ -9,8 +16,8 @@ import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a failure of the mesh that a service has passed on as {@code StatusReply.error}. The
- * caller must not mistake it for a decision of the service.
+ * Recognizes a failure of the mesh or of a gRPC service that a service has passed on as {@code
+ * StatusReply.error}. The caller must not mistake it for a decision of the service.
  */
 public final class RelayedFailures {
   private RelayedFailures() {}
@@ -18,13 +25,19 @@ public final class RelayedFailures {
   /**
    * Returns the failure that a reply contains, or null if it is an ordinary reply.
    *
-   * @param inDelivery whether the caller handles an event. Other callers receive the failure of a
-   *     downstream call as a rejection
+   * @param inDelivery whether the caller handles an event. Other callers receive a downstream
+   *     failure as a rejection unless it is an outage
    */
   public static @Nullable Refusal toRefusal(Object reply, boolean inDelivery) {
-    if (!(reply instanceof StatusReply<?> status)
-        || !status.isError()
-        || !(unwrap(status.getError()) instanceof MeshFailure failure)) {
+    if (!(reply instanceof StatusReply<?> status) || !status.isError()) {
+      return null;
+    }
+    Throwable error = unwrap(status.getError());
+    StatusError chosen = StatusError.of(error);
+    if (chosen != null) {
+      return chosen.status().isServerError() ? outage(chosen) : null;
+    }
+    if (!(error instanceof MeshFailure failure)) {
       return null;
     }
     RefusalReason reason =
@@ -38,9 +51,26 @@ public final class RelayedFailures {
     if (reason != null) {
       return new Refusal(reason, failure.detail().message(), 0, true);
     }
-    return inDelivery && failure.code() != FailureCode.REJECTED
-        ? RefusalMessages.failed(failure)
-        : null;
+    if (inDelivery) {
+      return failure.code() == FailureCode.REJECTED ? null : RefusalMessages.failed(failure);
+    }
+    if (failure.code().httpStatus() < 500 && failure.code() != FailureCode.RATE_LIMIT) {
+      return null;
+    }
+    boolean temporary =
+        failure instanceof NoRoute
+            || failure instanceof Overloaded
+            || failure instanceof EndpointLost
+            || failure instanceof DeadlineExceeded
+            || failure instanceof Draining;
+    return outage(
+        new StatusError(
+            temporary ? GrpcStatus.UNAVAILABLE : GrpcStatus.INTERNAL,
+            String.valueOf(failure.getMessage())));
+  }
+
+  private static Refusal outage(StatusError error) {
+    return new Refusal(RefusalReason.FAILED, StatusError.textOf(error), 0, true);
   }
 
   /** Removes the wrapper that a dependent stage adds to an exception. */

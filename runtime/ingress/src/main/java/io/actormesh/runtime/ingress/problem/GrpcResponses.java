@@ -34,7 +34,7 @@ public final class GrpcResponses {
    *     that may have started gets a negative pushback, which overrides the client's retry policy
    */
   public static List<HttpHeader> trailers(ProblemDetails problem, boolean idempotent) {
-    List<HttpHeader> trailers = trailers(GrpcStatus.of(problem.code()), problem.detail());
+    List<HttpHeader> trailers = trailers(problem.grpcStatus(), problem.detail());
     trailers.add(RawHeader.create(GrpcHeaders.MESH_CODE, problem.code().code()));
     String started = problem.started().name().toLowerCase(Locale.ROOT);
     trailers.add(RawHeader.create(GrpcHeaders.MESH_STARTED, started));

@@ -7,6 +7,8 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import io.actormesh.runtime.ingress.route.Route;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param retryAfter how long the client should wait before retrying
  * @param allow the value of the {@code Allow} header
  * @param limit the limit that was reached, if any
+ * @param chosenStatus the gRPC status that the service has chosen, if any
  */
 public record ProblemDetails(
     FailureCode code,
@@ -40,7 +43,8 @@ public record ProblemDetails(
     @Nullable Phase phase,
     @Nullable Duration retryAfter,
     @Nullable String allow,
-    @Nullable LimitReached limit) {
+    @Nullable LimitReached limit,
+    @Nullable GrpcStatus chosenStatus) {
 
   /** Creates a problem that originates in the ingress rather than in a service call. */
   public static ProblemDetails of(FailureCode code, String detail) {
@@ -49,7 +53,11 @@ public record ProblemDetails(
 
   /** Creates the problem for a failed service call. */
   public static ProblemDetails of(MeshFailure failure) {
-    Builder builder = new Builder(failure.code(), failure.detail().message());
+    StatusError chosen = StatusError.of(failure);
+    Builder builder =
+        new Builder(
+            failure.code(), chosen == null ? failure.detail().message() : chosen.description());
+    builder.chosenStatus = chosen == null ? null : chosen.status();
     builder.service = failure.service();
     builder.operation = failure.operation();
     builder.attempts = failure.attempts();
@@ -64,6 +72,14 @@ public record ProblemDetails(
     Builder builder = new Builder(this);
     change.accept(builder);
     return builder.build();
+  }
+
+  /** Returns the status for a gRPC client. */
+  public GrpcStatus grpcStatus() {
+    if (chosenStatus != null) {
+      return chosenStatus;
+    }
+    return code == FailureCode.REJECTED ? GrpcStatus.ofErrorStatus(status) : GrpcStatus.of(code);
   }
 
   public ProblemDetails status(int newStatus) {
@@ -161,6 +177,7 @@ public record ProblemDetails(
     @Nullable Duration retryAfter;
     @Nullable String allow;
     @Nullable LimitReached limit;
+    @Nullable GrpcStatus chosenStatus;
 
     Builder(FailureCode code, String detail) {
       this.code = code;
@@ -181,6 +198,7 @@ public record ProblemDetails(
       retryAfter = problem.retryAfter;
       allow = problem.allow;
       limit = problem.limit;
+      chosenStatus = problem.chosenStatus;
     }
 
     ProblemDetails build() {
@@ -196,7 +214,8 @@ public record ProblemDetails(
           phase,
           retryAfter,
           allow,
-          limit);
+          limit,
+          chosenStatus);
     }
   }
 }

@@ -1,0 +1,104 @@
+package io.actormesh.grpc.server;
+
+import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.GuardedRoute;
+import io.actormesh.runtime.ingress.route.Route;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the HTTP routes of an operation to its gRPC method: their access rules, header bindings
+ * and error status. Immutable.
+ */
+final class MethodRoutes<C> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MethodRoutes.class);
+
+  private final Operation<C> operation;
+  private final List<Route<C>> routes;
+  private final List<Route<C>> withHeaders;
+
+  /** The routes that have access rules for particular values of their path parameters. */
+  private final List<Route<C>> guardedByValue;
+
+  MethodRoutes(ExposedService<C> service, Operation<C> operation, AccessRules rules) {
+    this.operation = operation;
+    this.routes =
+        service.routes().stream().filter(route -> route.operation().equals(operation)).toList();
+    this.withHeaders =
+        routes.stream().filter(route -> !route.request().headers().isEmpty()).toList();
+    this.guardedByValue =
+        routes.stream().filter(route -> rules.dependOnRequest(route.guarded())).toList();
+  }
+
+  List<GuardedRoute> guarded() {
+    return routes.stream().map(Route::guarded).toList();
+  }
+
+  /** Returns the error status that the routes declare, or the default if they disagree. */
+  int errorStatus() {
+    int fallback = FailureCode.REJECTED.httpStatus();
+    List<Integer> declared =
+        routes.stream()
+            .map(route -> route.response().errorStatus())
+            .filter(status -> status != fallback)
+            .distinct()
+            .toList();
+    if (declared.size() > 1) {
+      LOG.warn(
+          "The routes {} declare different error statuses, so gRPC clients receive"
+              + " FAILED_PRECONDITION. To choose a status, reply with GrpcException.of",
+          routes);
+    }
+    return declared.size() == 1 ? declared.get(0) : fallback;
+  }
+
+  /** Returns the values of the bound metadata entries, by the name of their component. */
+  Map<String, List<String>> readMetadata(AttachedRequest request) {
+    if (withHeaders.isEmpty()) {
+      return Map.of();
+    }
+    Map<String, List<String>> values = new HashMap<>();
+    withHeaders.forEach(
+        route -> route.request().readHeaders(request.http(), operation.message(), values));
+    return values;
+  }
+
+  /** Applies the access rules for the paths that the message would have over HTTP. */
+  void authorize(AttachedRequest request, C message, @Nullable String key) {
+    for (Route<C> route : guardedByValue) {
+      List<String> values =
+          route.parameters().stream()
+              .map(
+                  name ->
+                      key != null && route.request().entityKey().filter(name::equals).isPresent()
+                          ? key
+                          : text(message, name))
+              .toList();
+      request.authorizeAs(
+          GuardedRequest.of(
+              route.guarded(), route.method().name(), route.template().expand(values)));
+    }
+  }
+
+  private String text(C message, String parameter) {
+    List<CompositeShape.Component> components = operation.message().components();
+    int position =
+        components.stream().map(CompositeShape.Component::name).toList().indexOf(parameter);
+    Object value = operation.value(message, position);
+    return JsonText.formatter(components.get(position).shape())
+        .map(format -> format.apply(value))
+        .orElseGet(() -> String.valueOf(value));
+  }
+}
