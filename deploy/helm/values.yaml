@@ -46,3 +46,10 @@ autoscaling:
   enabled: false
   maxReplicas: 9
   callsInWork: "2"
+
+# A ServiceMonitor for the Prometheus Operator. The labels must match the serviceMonitorSelector of your Prometheus.
+# A scrape sends no credentials. To verify the nodes, set ca and serverName, and set insecureSkipVerify to false.
+serviceMonitor:
+  enabled: false
+  labels: {}
+  tlsConfig: { insecureSkipVerify: true }

@@ -453,4 +453,9 @@ public final class CallAttempt<C> extends OutboundCall {
   private static String describe(CodecException e) {
     return String.valueOf(e.getMessage());
   }
+
+  /** Returns the span of this attempt, or null if it is not recorded. */
+  @Nullable MeshSpan span() {
+    return span;
+  }
 }

@@ -72,6 +72,7 @@ final class ExternalAttempt implements ResponseHandler {
     }
     UpstreamRequest prepared =
         ExternalAttemptRequests.prepare(attempt, exchange, request, remainingNanos);
+    ExternalSpans.onRequest(attempt.span(), exchange.request(), upstream.settings());
     EventLoop current = loops.current();
     try {
       startTimer(current == null ? loops.next() : current, remainingNanos);
@@ -128,6 +129,7 @@ final class ExternalAttempt implements ResponseHandler {
   public void onResponse(UpstreamResponse response) {
     cancelTimer();
     exchange.recordResponse(response);
+    ExternalSpans.onResponse(attempt.span(), response);
     AttemptFailure fault = ExternalFailures.of(response);
     if (fault != null) {
       exchange.holdErrorResponse(response);

@@ -85,4 +85,14 @@ public final class MeshSpan {
   Context context() {
     return Context.root().with(span);
   }
+
+  /** Sets the attributes of a gRPC call from its path, such as {@code /shop.v1.Cart/AddItem}. */
+  public void setGrpcMethod(String path) {
+    int slash = path.lastIndexOf('/');
+    set(SpanAttributes.RPC_SYSTEM, "grpc");
+    if (slash > 0) {
+      set(SpanAttributes.SERVICE, path.substring(1, slash))
+          .set(SpanAttributes.OPERATION, path.substring(slash + 1));
+    }
+  }
 }

@@ -26,6 +26,16 @@ public final class SpanAttributes {
   public static final AttributeKey<String> SERVICE = AttributeKey.stringKey("rpc.service");
   public static final AttributeKey<String> OPERATION = AttributeKey.stringKey("rpc.method");
 
+  public static final AttributeKey<Long> GRPC_STATUS = AttributeKey.longKey("rpc.grpc.status_code");
+  public static final AttributeKey<String> SERVER_ADDRESS =
+      AttributeKey.stringKey("server.address");
+  public static final AttributeKey<Long> SERVER_PORT = AttributeKey.longKey("server.port");
+
+  /**
+   * The URL of a request to an external service. It omits the query, which can contain credentials.
+   */
+  public static final AttributeKey<String> URL = AttributeKey.stringKey("url.full");
+
   /** The node that created the span. */
   public static final AttributeKey<String> NODE = AttributeKey.stringKey("mesh.node");
 

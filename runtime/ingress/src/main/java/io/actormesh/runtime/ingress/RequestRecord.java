@@ -211,6 +211,13 @@ final class RequestRecord {
       activeSpan.updateName(exchange.attached.label());
     }
     activeSpan.set(SpanAttributes.STATUS, status);
+    GrpcStatus grpc = exchange.grpcStatus;
+    if (exchange.isGrpc()) {
+      activeSpan.setGrpcMethod(exchange.path());
+    }
+    if (grpc != null) {
+      activeSpan.set(SpanAttributes.GRPC_STATUS, grpc.number());
+    }
     activeSpan.set(SpanAttributes.CALLER, LoggedRequestFields.caller(exchange));
     ProblemDetails failure = problem;
     // A stream can fail after a success status has been sent, so check the status of the problem.

@@ -110,7 +110,8 @@ final class PooledUpstream implements Upstream {
     }
   }
 
-  UpstreamSettings settings() {
+  @Override
+  public UpstreamSettings settings() {
     return settings;
   }
 

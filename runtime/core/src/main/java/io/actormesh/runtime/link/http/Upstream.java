@@ -33,6 +33,8 @@ public interface Upstream {
   /** Returns the failure of the latest connection attempt, or null if it did not fail. */
   @Nullable UpstreamFailure connectFailure();
 
+  UpstreamSettings settings();
+
   /** Returns the number of established connections. */
   int openConnections();
 

@@ -51,7 +51,7 @@ public record UpstreamSettings(
   }
 
   /** Returns the default value of the {@code Host} header, which omits a default port. */
-  String authority() {
+  public String authority() {
     return port == (tls == null ? 80 : 443)
         ? bracketed(serverName)
         : bracketed(serverName) + ':' + port;
