@@ -2,6 +2,7 @@ package io.actormesh.runtime.link.http;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 
 /** A response decoder that knows the request method and can detect unsolicited bytes. */
@@ -42,6 +43,9 @@ final class Http1Decoder extends HttpResponseDecoder {
 
   @Override
   protected boolean isContentAlwaysEmpty(HttpMessage message) {
-    return headRequest || super.isContentAlwaysEmpty(message);
+    // Netty expects a body after some handshakes, as in an early draft of WebSocket.
+    return headRequest
+        || ((HttpResponse) message).status().code() == 101
+        || super.isContentAlwaysEmpty(message);
   }
 }
