@@ -93,6 +93,11 @@ need_kubernetes() {
     from_conda kubernetes kubernetes-server=1.34 kubernetes-client=1.34 etcd=3.4 kubernetes-helm=4
 }
 
+need_dnsmasq() { has dnsmasq || unpack dnsmasq dnsmasq-base libnetfilter-conntrack3 libnfnetlink0 libmnl0 libnftables1 \
+  libnftnl11 libxtables12 libjansson4 libdbus-1-3; }
+
+need_python_grpc() { [ -x "$cache/python-grpc/bin/python" ] || from_conda python-grpc python=3.12 grpcio grpcio-tools; }
+
 need_grpcurl() {
   PATH=$PATH:$cache/grpcurl/bin
   has grpcurl || from_conda grpcurl grpcurl=1.9

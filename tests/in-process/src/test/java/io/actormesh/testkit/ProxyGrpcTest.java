@@ -18,6 +18,7 @@ import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.link.http.UpstreamSettings;
 import io.actormesh.test.GrpcInterop;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.TcpRelay;
 import io.actormesh.test.UnusedPorts;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -256,5 +257,24 @@ class ProxyGrpcTest {
     } finally {
       interop.destroyForcibly();
     }
+  }
+
+  @Test
+  void streamEndsIfItsServerIsSilentButNotIfItIsOnlyQuiet() throws Exception {
+    try (TcpRelay network = new TcpRelay(server.port, Duration.ZERO);
+        MeshCluster proxy =
+            MeshCluster.builder().nodes(1).config(CONFIG.formatted(network.port())).start()) {
+      GrpcCall quiet = new GrpcCall(mesh, "Quiet", "", subscriber -> {});
+      GrpcCall lost = new GrpcCall(proxy, "Quiet", "", subscriber -> {});
+      await().until(() -> server.openStreams.get() == 2);
+
+      network.silenceOpenConnections();
+
+      await().atMost(Duration.ofMinutes(1)).until(lost::isDone);
+      assertThat(lost.status().get("grpc-status")).isEqualTo("14");
+      await().during(Duration.ofSeconds(2)).until(() -> !quiet.isDone());
+      quiet.exchange.cancel();
+    }
+    await().until(() -> server.openStreams.get() == 0);
   }
 }

@@ -302,10 +302,10 @@ class ProxyHttpTest {
   }
 
   @Test
-  void explainsWhyWebSocketsAndGrpcAreNotForwarded() throws Exception {
-    assertThat(send("GET /billing/a", "Upgrade: websocket"))
+  void explainsWhyInvalidUpgradesAndGrpcAreNotForwarded() throws Exception {
+    assertThat(send("POST /billing/a", "Upgrade: websocket"))
         .startsWith("HTTP/1.1 400")
-        .contains("WebSocket upgrades are not supported");
+        .contains("WebSocket handshake must be");
     assertThat(send("POST /billing/a", "Content-Type: application/grpc"))
         .startsWith("HTTP/1.1 400")
         .contains("grpc-service");

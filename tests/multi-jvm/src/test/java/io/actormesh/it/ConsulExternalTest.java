@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,60 @@ class ConsulExternalTest {
       one.stop(0);
       two.stop(0);
     }
+  }
+
+  @Test
+  void followsWeightsAndWarningsWithoutPolling() throws Exception {
+    HttpServer one = server("one");
+    HttpServer two = server("two");
+    try (ConsulAgent agent = ConsulAgent.start(folder)) {
+      register(agent, one, 9, "passing");
+      register(agent, two, 1, "passing");
+      MeshNode node =
+          ConsulNodes.builder(
+                  "caller",
+                  agent,
+                  "external.billing.lookup-interval = 1 h, services.billing.balance.algorithm ="
+                      + " round-robin",
+                  "")
+              .start();
+      try {
+        ExternalClient billing = node.external("billing");
+        awaitCondition(
+            () -> {
+              long heavy =
+                  Stream.generate(() -> call(billing).text())
+                      .limit(100)
+                      .filter("one"::equals)
+                      .count();
+              return heavy >= 85 && heavy <= 95;
+            });
+
+        register(agent, one, 9, "warning");
+        awaitCondition(() -> respondingServers(billing).equals(Set.of("two")));
+        register(agent, two, 1, "critical");
+        awaitCondition(() -> respondingServers(billing).equals(Set.of("one")));
+      } finally {
+        node.kill().toCompletableFuture().orTimeout(30, SECONDS).join();
+      }
+    } finally {
+      one.stop(0);
+      two.stop(0);
+    }
+  }
+
+  private static void register(ConsulAgent agent, HttpServer server, int weight, String status)
+      throws Exception {
+    if (!status.equals("passing")) {
+      agent.deregister("billing", server.getAddress().getPort());
+    }
+    agent.register(
+        "billing",
+        server.getAddress().getPort(),
+        body -> {
+          body.putObject("Weights").put("Passing", weight).put("Warning", 1);
+          body.putObject("Check").put("TTL", "1h").put("Status", status);
+        });
   }
 
   private static JsonNode admin(MeshNode node, String path) throws IOException {

@@ -2,11 +2,14 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.kubernetes.EndpointSlices;
 import io.actormesh.membership.kubernetes.SliceEndpoint;
+import io.actormesh.test.TcpRelay;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +49,7 @@ class EndpointSlicesTest {
   @TempDir Path folder;
 
   @Test
-  void listsEndpointsWithConditionsZonePodLabelsAndNamedPort() throws Exception {
+  void listsAndWatchesEndpointsWithConditionsZonePodLabelsAndNamedPort() throws Exception {
     try (ApiServer server = ApiServer.start(folder)) {
       server.kubectl("create", "namespace", "shop");
       server.kubectl(
@@ -79,10 +82,92 @@ class EndpointSlicesTest {
           .hasMessageContainingAll("several ports", "[grpc, http]");
       assertThatThrownBy(() -> lookUp(server, "billing.default", Optional.empty()))
           .hasMessageContainingAll("403", "endpointslices in namespace default");
+
+      followsChanges(server);
     }
   }
 
+  private void followsChanges(ApiServer server) throws Exception {
+    try (TcpRelay network = new TcpRelay(server.port(), Duration.ZERO)) {
+      EndpointSlices slices = slices(server, network.port(), "billing", Optional.of("grpc"));
+      awaitAddress(slices, "192.0.2.1");
+      replacePod(server, "192.0.2.4");
+      awaitAddress(slices, "192.0.2.4");
+      assertThat(slices.isWatching()).isTrue();
+      assertThat(slices.warnings()).isEmpty();
+
+      network.silenceOpenConnections();
+      replacePod(server, "192.0.2.5");
+      awaitAddress(slices, "192.0.2.5");
+    }
+
+    // This role can neither watch slices nor read pods.
+    server.kubectl(
+        "-n",
+        "shop",
+        "patch",
+        "role",
+        "greeter-finds-nodes",
+        "-p",
+        "rules: [{ apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }]");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        server.kubectl(
+                            "-n",
+                            "shop",
+                            "auth",
+                            "can-i",
+                            "--list",
+                            "--as=system:serviceaccount:shop:greeter"))
+                    .doesNotContain("pods"));
+    EndpointSlices restricted = slices(server, server.port(), "billing", Optional.of("grpc"));
+    awaitAddress(restricted, "192.0.2.5");
+    replacePod(server, "192.0.2.6");
+    awaitAddress(restricted, "192.0.2.6");
+    assertThat(restricted.isWatching()).isFalse();
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(restricted.warnings().toString())
+                    .contains("watch verb", "without their labels"));
+  }
+
+  private static void replacePod(ApiServer server, String address) throws IOException {
+    server.kubectl(
+        "-n",
+        "shop",
+        "patch",
+        "endpointslice",
+        "billing-1",
+        "--type=merge",
+        "-p",
+        "endpoints: [{ addresses: [%1$s], targetRef: { kind: Pod, name: pod-%1$s } }]"
+            .formatted(address));
+  }
+
+  private static void awaitAddress(EndpointSlices slices, String address) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(
+            () ->
+                slices.lookUp(Duration.ofSeconds(5)).toCompletableFuture().join().get(0).address(),
+            address::equals);
+  }
+
   private List<SliceEndpoint> lookUp(ApiServer server, String name, Optional<String> port) {
+    EndpointSlices slices = slices(server, server.port(), name, port);
+    // The first result does not wait for a slow read of the labels.
+    return Stream.generate(() -> slices.lookUp(Duration.ofSeconds(20)).toCompletableFuture().join())
+        .limit(3)
+        .filter(found -> !found.get(0).labels().isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private EndpointSlices slices(ApiServer server, int apiPort, String name, Optional<String> port) {
     Config api =
         ConfigFactory.parseMap(
                 Map.of(
@@ -95,11 +180,7 @@ class EndpointSlicesTest {
             "KUBERNETES_SERVICE_HOST",
             "127.0.0.1",
             "KUBERNETES_SERVICE_PORT",
-            Integer.toString(server.port()));
-    return new EndpointSlices(api, environment, name, port, ForkJoinPool.commonPool())
-        .lookUp(Duration.ofSeconds(20))
-        .toCompletableFuture()
-        .orTimeout(60, TimeUnit.SECONDS)
-        .join();
+            Integer.toString(apiPort));
+    return new EndpointSlices(api, environment, name, port, ForkJoinPool.commonPool());
   }
 }

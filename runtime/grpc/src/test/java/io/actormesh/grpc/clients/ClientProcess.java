@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A client program whose output is written to a file. Closing it kills the process. */
 final class ClientProcess implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final Process process;
   private final Path log;

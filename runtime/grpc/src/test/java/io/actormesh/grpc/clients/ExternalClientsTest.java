@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -28,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Calls nodes in separate JVMs with grpcurl, a generated Java client and a Node.js client. The
- * clients know the service only from reflection or from the downloaded {@code .proto} file.
+ * Calls nodes in separate JVMs with grpcurl, a generated Java client, and clients in Node.js and
+ * Python. The clients know the service only from reflection or from the downloaded {@code .proto}
+ * file.
  */
 @Tag("extended")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -104,6 +106,29 @@ class ExternalClientsTest {
   void nodeClientCallsEveryKindOfMethod() throws Exception {
     try (ClientProcess client = node("check")) {
       assertThat(client.finish()).endsWith(EXPECTED_RESULTS);
+    }
+  }
+
+  @Test
+  void pythonClientWithSeveralAddressesCallsEveryKindOfMethod() throws Exception {
+    try (ClientProcess client = python("check", addresses())) {
+      assertThat(client.finish()).endsWith(EXPECTED_RESULTS);
+    }
+  }
+
+  @Test
+  void slowPythonClientReceivesTheWholeStreamDirectlyAndThroughAProxyRoute() throws Exception {
+    String config =
+        """
+        actormesh.external.backend { endpoints = [{ address = "127.0.0.1:%s" }], connect-timeout = 20 s }
+        actormesh.ingress.proxy = [{ grpc-service = orders.v1.Orders, service = backend }]
+        """
+            .formatted(port(NODES.get(0)));
+    try (MeshCluster proxy = MeshCluster.builder().nodes(1).config(config).start();
+        ClientProcess direct = python("slow", addresses());
+        ClientProcess proxied = python("slow", proxy.uri("/").getAuthority())) {
+      assertThat(List.of(direct.finish(), proxied.finish()))
+          .allSatisfy(output -> assertThat(output).endsWith("received: 3000\n"));
     }
   }
 
@@ -194,6 +219,20 @@ class ExternalClientsTest {
             addresses(),
             folder.resolve(PROTO).toString());
     command.environment().put("NODE_PATH", modules.toString());
+    return new ClientProcess(command, folder);
+  }
+
+  private static ClientProcess python(String mode, String addresses) throws IOException {
+    Path python = InstalledServers.cache().resolve("python-grpc/bin/python");
+    Prerequisites.require(Files.isExecutable(python), "Python's grpcio");
+    ProcessBuilder command =
+        new ProcessBuilder(
+            python.toString(),
+            "-Xutf8",
+            SOURCES.resolve("orders_client.py").toString(),
+            mode,
+            addresses);
+    command.environment().put("PYTHONPATH", folder.toString());
     return new ClientProcess(command, folder);
   }
 }

@@ -68,7 +68,7 @@ final class AccessExemptions {
                 plan.settings().ingress().security(),
                 ExposedService.guardedRoutes(plan.exposed()),
                 applicationRoutes)
-            .exemptions(plan.remoteClusters().exported().keySet()));
+            .exemptions(plan.remoteClusters().exported().keySet(), external));
   }
 
   private void checkStoredData() {

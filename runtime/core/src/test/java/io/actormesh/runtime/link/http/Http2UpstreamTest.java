@@ -116,7 +116,7 @@ class Http2UpstreamTest {
   }
 
   @Test
-  void cancellationResetsTheStreamAndRetiresASilentConnection() throws Exception {
+  void cancellationResetsTheStreamAndAvoidsASilentConnection() throws Exception {
     CompletableFuture<Integer> received = new CompletableFuture<>();
     CompletableFuture<Integer> reset = new CompletableFuture<>();
     Upstream upstream =
@@ -131,13 +131,14 @@ class Http2UpstreamTest {
     fixture.loops.next().submit(() -> {}).sync();
     Reply reply = send(upstream, request("GET", "/", ""));
     int stream = received.get(20, SECONDS);
-    fixture.ticker.advance(Duration.ofSeconds(11));
+    fixture.ticker.advance(Duration.ofMillis(100));
 
     reply.exchange.cancel();
 
     reply.fails(Kind.CANCELLED, true);
     assertThat(reset.get(20, SECONDS)).isEqualTo(stream);
-    await().until(() -> upstream.openConnections() == 0);
+    assertThat(send(upstream, request("GET", "/", "")).text()).isEmpty();
+    assertThat(upstream.openConnections()).isEqualTo(2);
   }
 
   @Test
@@ -160,5 +161,28 @@ class Http2UpstreamTest {
                 "127.0.0.1", silent, HttpProtocol.HTTP_2, null, Duration.ofMillis(100)));
     assertThat(send(upstream, request("POST", "/", "")).fails(Kind.CONNECT, false))
         .hasMessageContaining("100 ms");
+  }
+
+  @Test
+  void largeResponseFromADistantServerGetsALargerWindow() throws Exception {
+    Upstream upstream =
+        upstream(
+            peer -> {
+              int stream = peer.awaitFrame(HEADERS);
+              fixture.ticker.advance(Duration.ofMillis(150));
+              peer.frame(4, 1, 0, new byte[0]);
+              peer.frame(HEADERS, 4, stream, new byte[] {(byte) 0x88});
+              // The initial window would be refilled only after 64 KiB.
+              for (int i = 0; i < 3; i++) {
+                peer.frame(0, 0, stream, new byte[16_000]);
+              }
+              while (peer.awaitFrame(8) != stream) {
+                // This update is for the connection.
+              }
+              peer.frame(0, 1, stream, new byte[0]);
+              peer.awaitClose();
+            });
+
+    assertThat(send(upstream, request("GET", "/", "")).text()).hasSize(48_000);
   }
 }

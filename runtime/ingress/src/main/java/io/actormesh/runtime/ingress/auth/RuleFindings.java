@@ -80,8 +80,9 @@ public final class RuleFindings {
    * Returns a sentence for each way in which a request is exempt from a rule or from the default.
    *
    * @param exported the services that other clusters can call
+   * @param external the names of the external services
    */
-  public List<String> exemptions(Set<String> exported) {
+  public List<String> exemptions(Set<String> exported, Set<String> external) {
     List<RoutePattern> denied =
         rules.stream()
             .filter(rule -> !rule.allow())
@@ -98,6 +99,10 @@ public final class RuleFindings {
               + " from other clusters. To deny them, name their paths in a rule.");
     }
     for (RoutePattern pattern : denied) {
+      String service = pattern.text().split("/", 2)[0];
+      if (applicationRoutes && external.contains(service)) {
+        sentences.add(uncoveredCalls(service));
+      }
       for (GuardedRoute route : routes) {
         if (pattern.skips(route)
             && denied.stream().noneMatch(other -> other.matchesDeclaration(route))) {
@@ -113,16 +118,19 @@ public final class RuleFindings {
             && !pattern.isCatchAll()
             && pattern.matchesDeclaration(route)
             && (applicationRoutes || exported.contains(route.service()))) {
-          sentences.add(
-              "The ingress rules for "
-                  + route.service()
-                  + " do not cover calls from Pekko HTTP routes or other clusters. To deny those"
-                  + " calls, use services."
-                  + route.service()
-                  + ".access.rules.");
+          sentences.add(uncoveredCalls(route.service()));
         }
       }
     }
     return List.copyOf(sentences);
+  }
+
+  private static String uncoveredCalls(String service) {
+    return "The ingress rules for "
+        + service
+        + " do not cover calls from Pekko HTTP routes or other clusters. To deny those calls, use"
+        + " services."
+        + service
+        + ".access.rules.";
   }
 }
