@@ -120,6 +120,7 @@ final class IngressHandler {
         return call(exchange, attachedRoute);
       }
       if (irregular != null) {
+        exchange.client().markMalformed();
         throw new InvalidRequestException(irregular);
       }
       if (exchange.isGrpc()) {

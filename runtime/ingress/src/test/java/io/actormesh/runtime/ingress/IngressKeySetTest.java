@@ -84,8 +84,7 @@ class IngressKeySetTest {
     try (TokenIssuer issuer = new TokenIssuer();
         IngressFixture ingress = ingress(issuer.url(), "cooldown = 100 ms, refresh = 100 ms")) {
       String token = issuer.token(TokenIssuer.claims());
-      for (String garbage :
-          List.of("", "<html>", "{\"keys\":[]}", "{\"keys\":[{\"kty\":\"oct\"}]}")) {
+      for (String garbage : List.of("", "<html>", "{}", "{\"keys\":7}")) {
         issuer.respondWith(200, garbage);
         int fetches = issuer.fetchCount.get();
         await().atMost(Duration.ofSeconds(20)).until(() -> issuer.fetchCount.get() > fetches + 1);

@@ -31,6 +31,7 @@ public final class RequestClient {
 
   private volatile boolean timeoutDisabled;
   private volatile boolean abortsOnHalfClose;
+  private volatile boolean malformed;
 
   private final ScheduledExecutorService loop;
   private boolean grpc;
@@ -135,6 +136,15 @@ public final class RequestClient {
 
   public boolean abortsOnHalfClose() {
     return abortsOnHalfClose;
+  }
+
+  /** Records that the request was rejected as malformed, which closes an HTTP/1.1 connection. */
+  public void markMalformed() {
+    malformed = true;
+  }
+
+  public boolean isMalformed() {
+    return malformed;
   }
 
   public boolean isTimeoutDisabled() {

@@ -342,6 +342,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
   /** Returns whether the connection must close after the response that is about to be written. */
   boolean isLastResponse() {
     return closing
+        || (writer != null && writer.requestClient().isMalformed())
         || connection.isDraining()
         || state != State.RESPONSE
         || (inputShutdown && queued.isEmpty());
