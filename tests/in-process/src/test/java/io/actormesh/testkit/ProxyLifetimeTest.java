@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -14,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,6 +159,37 @@ class ProxyLifetimeTest {
 
       assertThat(received + file.transferTo(OutputStream.nullOutputStream()))
           .isEqualTo(WebApplication.FILE_BYTES);
+    }
+  }
+
+  @Test
+  void frozenEndpointIsAvoidedAlthoughItsClientsTimeOutFirst() throws IOException {
+    try (ServerSocket frozen = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+        MeshCluster mesh =
+            proxy(
+                "actormesh.external.app.endpoints = [{ address = \"127.0.0.1:%d\" }, { address = \"127.0.0.1:%d\" }]"
+                    .formatted(application.port(), frozen.getLocalPort()))) {
+      HttpClient http2 = HttpClient.newHttpClient();
+      // The first response upgrades the connection, so that each timeout resets its stream
+      // immediately.
+      http2
+          .sendAsync(
+              HttpRequest.newBuilder(mesh.uri("/openapi.json")).build(), BodyHandlers.discarding())
+          .join();
+      HttpRequest request =
+          HttpRequest.newBuilder(mesh.uri("/a")).timeout(Duration.ofSeconds(1)).build();
+
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  IntStream.range(0, 30)
+                      .allMatch(
+                          i ->
+                              http2
+                                  .sendAsync(request, BodyHandlers.discarding())
+                                  .handle((response, failure) -> failure == null)
+                                  .join()));
     }
   }
 }

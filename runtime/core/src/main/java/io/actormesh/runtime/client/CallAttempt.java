@@ -67,6 +67,7 @@ public final class CallAttempt<C> extends OutboundCall {
   private @Nullable MeshSpan span;
   private int number;
   private int requestBytes;
+  private boolean unanswered;
 
   /** The HTTP exchange, if this attempt has been sent to an external service. */
   volatile @Nullable ExternalAttempt external;
@@ -401,6 +402,9 @@ public final class CallAttempt<C> extends OutboundCall {
   void recordResult(@Nullable AttemptFailure failure, int replyBytes, long latencyNanos, long now) {
     FailureCode code = failure == null ? null : failure.code();
     AttemptResult result = failure == null ? AttemptResult.ANSWERED : failure.result();
+    if (unanswered && code == FailureCode.CANCELLED) {
+      result = AttemptResult.FAILED;
+    }
     endpoint.load().end();
     long retryAfterNanos =
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
@@ -457,5 +461,10 @@ public final class CallAttempt<C> extends OutboundCall {
   /** Returns the span of this attempt, or null if it is not recorded. */
   @Nullable MeshSpan span() {
     return span;
+  }
+
+  /** Makes the cancellation that is about to be reported count as a failure of the endpoint. */
+  void markUnanswered() {
+    unanswered = true;
   }
 }

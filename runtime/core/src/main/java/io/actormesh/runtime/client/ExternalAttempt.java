@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExternalAttempt implements ResponseHandler {
 
+  /**
+   * The wait after which a cancellation counts as a timeout, if the endpoint has answered no other
+   * request either. Most HTTP clients cancel instead of sending their deadline.
+   */
+  private static final long CLIENT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private final CallAttempt<?> attempt;
   private final Call<?> call;
   private final ExternalExchange exchange;
   private final Ticker ticker;
+
+  /** The time of the endpoint's latest response to any request. */
+  private final AtomicLong lastResponseNanos;
+
   private volatile @Nullable Exchange inFlight;
   private volatile @Nullable ScheduledFuture<?> timer;
   private volatile boolean cancelled;
@@ -35,7 +46,12 @@ final class ExternalAttempt implements ResponseHandler {
   private @Nullable EventLoop timerLoop;
   private boolean limitedByAttemptTimeout;
 
-  ExternalAttempt(CallAttempt<?> attempt, ExternalExchange exchange, Ticker ticker) {
+  ExternalAttempt(
+      CallAttempt<?> attempt,
+      ExternalExchange exchange,
+      Ticker ticker,
+      AtomicLong lastResponseNanos) {
+    this.lastResponseNanos = lastResponseNanos;
     this.attempt = attempt;
     this.call = attempt.call();
     this.exchange = exchange;
@@ -112,6 +128,7 @@ final class ExternalAttempt implements ResponseHandler {
   /** Replaces the attempt timeout with the call's deadline, which alone limits the body. */
   @Override
   public void onHead() {
+    lastResponseNanos.lazySet(ticker.nowNanos());
     ScheduledFuture<?> pending = timer;
     EventLoop loop = timerLoop;
     // The timer cannot be canceled once it has fired, and the attempt then fails as timed out.
@@ -170,6 +187,13 @@ final class ExternalAttempt implements ResponseHandler {
   public void onFailure(UpstreamFailure failure) {
     cancelTimer();
     boolean sent = failure.mayHaveStarted();
+    long started = attempt.startedNanos();
+    if (cancelled
+        && sent
+        && ticker.nowNanos() - started >= CLIENT_TIMEOUT_NANOS
+        && lastResponseNanos.get() - started < 0) {
+      attempt.markUnanswered();
+    }
     if (timedOut && limitedByAttemptTimeout) {
       attempt.fail(ExternalFailures.attemptTimedOut(sent, startedBefore()));
     } else if (timedOut || call.deadlineNanos - ticker.nowNanos() <= 0) {

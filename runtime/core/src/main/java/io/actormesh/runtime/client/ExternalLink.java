@@ -11,6 +11,7 @@ import io.actormesh.runtime.link.http.Upstream;
 import io.actormesh.runtime.link.http.UpstreamRequest;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,6 +31,7 @@ public final class ExternalLink implements Link {
   private final LinkLoops loops;
   private final Ticker ticker;
   private final Executor callbacks;
+  private final AtomicLong lastResponseNanos;
 
   /**
    * Creates a link.
@@ -49,6 +51,7 @@ public final class ExternalLink implements Link {
     this.loops = loops;
     this.ticker = ticker;
     this.callbacks = callbacks;
+    this.lastResponseNanos = new AtomicLong(ticker.nowNanos());
   }
 
   @Override
@@ -59,7 +62,7 @@ public final class ExternalLink implements Link {
     ExternalRequest request = exchange.request();
     Supplier<UpstreamRequest> recreate = request.recreate();
     boolean first = attempt.call().history.attempts() == 1 && !exchange.isMirrored();
-    ExternalAttempt external = new ExternalAttempt(attempt, exchange, ticker);
+    ExternalAttempt external = new ExternalAttempt(attempt, exchange, ticker, lastResponseNanos);
     attempt.external = external;
     Upstream upstream = request.isGrpc() ? grpc : request.http().isUpgrade() ? webSockets : http;
     if (first || recreate == null) {

@@ -155,7 +155,7 @@ final class ClientExchange implements Exchange {
   void onConsumed(int bytes) {
     Wire current = wire;
     if (current != null) {
-      window.onConsumed(current, bytes, publisher != null);
+      window.onConsumed(current, pool.upstream().settings(), bytes, publisher != null);
       current.onConsumed(bytes);
     }
   }

@@ -1,7 +1,10 @@
 package io.actormesh.runtime.link.http;
 
 import io.actormesh.runtime.memory.ResourceLimits;
-import java.util.concurrent.Semaphore;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.share.Share;
+import io.actormesh.throttle.share.SharedLimit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enlarges the flow control window of a large response from a distant server, which would otherwise
@@ -16,12 +19,16 @@ final class ResponseWindow {
    * The enlarged windows of streamed responses, which slow readers can fill, share 1/32 of the
    * heap.
    */
-  private static final Semaphore PERMITS =
-      new Semaphore((int) Math.min(1024, ResourceLimits.ofJvm().heap() / 32 / INCREMENT_BYTES));
+  private static final SharedLimit WINDOWS =
+      new SharedLimit(
+          "response-windows",
+          Math.max(1, ResourceLimits.ofJvm().heap() / 32 / INCREMENT_BYTES),
+          true,
+          holder -> {});
 
   private long consumedBytes;
   private boolean enlarged;
-  private boolean holdsPermit;
+  private @Nullable Share permit;
 
   /**
    * Records that the reader has taken bytes.
@@ -29,23 +36,23 @@ final class ResponseWindow {
    * @param streamed whether the reader applies backpressure. Any other response is collected in
    *     memory regardless of its window
    */
-  void onConsumed(Wire wire, int bytes, boolean streamed) {
+  void onConsumed(Wire wire, UpstreamSettings server, int bytes, boolean streamed) {
     consumedBytes += bytes;
-    if (!enlarged
-        && consumedBytes >= LARGE_RESPONSE_BYTES
-        && wire.isLimitedByWindow()
-        && (!streamed || PERMITS.tryAcquire())) {
-      enlarged = true;
-      holdsPermit = streamed;
-      wire.enlargeWindow(INCREMENT_BYTES);
+    if (!enlarged && consumedBytes >= LARGE_RESPONSE_BYTES && wire.isLimitedByWindow()) {
+      permit =
+          streamed ? WINDOWS.tryAcquire(Claimant.of(server.serverName(), "", null), 1, 0) : null;
+      enlarged = !streamed || permit != null;
+      if (enlarged) {
+        wire.enlargeWindow(INCREMENT_BYTES);
+      }
     }
   }
 
   /** Returns the permit once the response has been read or abandoned. */
   void release() {
-    if (holdsPermit) {
-      holdsPermit = false;
-      PERMITS.release();
+    if (permit != null) {
+      permit.release(1);
+      permit = null;
     }
   }
 }
