@@ -9,7 +9,7 @@ public enum Severity {
   ERROR,
   /** The problem needs attention. */
   WARNING,
-  /** The condition is temporary and requires no action. */
+  /** The condition is temporary or may be intended. */
   INFO;
 
   @JsonValue

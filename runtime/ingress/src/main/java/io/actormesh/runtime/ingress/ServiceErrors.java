@@ -40,11 +40,11 @@ final class ServiceErrors {
    */
   ProblemDetails redact(ProblemDetails failure, String requestId) {
     FailureCode code = failure.code();
-    // The endpoints of external services and of other clusters are named by their addresses.
+    // External services, other clusters and nodes without a name are labeled by their addresses.
     boolean hasAddresses =
         external.test(failure.service())
             || failure.attempts().stream()
-                .anyMatch(attempt -> attempt.endpoint().matches(".*:\\d+"));
+                .anyMatch(attempt -> attempt.endpoint().matches(".*:\\d+(/\\d+)?"));
     ProblemDetails problem = hasAddresses ? failure.withoutEndpoints() : failure;
     return switch (code) {
       case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL ->
@@ -54,15 +54,20 @@ final class ServiceErrors {
       // The serving node logs this failure. A line per request would flood the log in an outage.
       case STATE_UNAVAILABLE ->
           problem.withDetail(code.meaning() + " See the serving node's log for the cause.");
+      case FORBIDDEN ->
+          problem.withDetail(
+              problem.detail().replaceFirst("^\\S+ (on )?\\S+:\\d+ is not", "The caller is not"));
       default -> problem;
     };
   }
 
   private ProblemDetails logAndHide(ProblemDetails problem, String requestId) {
     FailureCode code = problem.code();
+    String summary =
+        problem.chosenStatus() == null ? code.meaning() : "The service reported a server error.";
     if (!tryAcquireLine()) {
       return problem.withDetail(
-          code.meaning() + " See the node's log for the causes of similar failures.");
+          summary + " See the node's log for the causes of similar failures.");
     }
     LOG.warn(
         "Request {} to {}/{} failed with {}: {}",
@@ -72,7 +77,7 @@ final class ServiceErrors {
         code.code(),
         problem.detail());
     return problem.withDetail(
-        code.meaning() + " For the cause, search the node's log for request ID " + requestId + ".");
+        summary + " For the cause, search the node's log for request ID " + requestId + ".");
   }
 
   private boolean tryAcquireLine() {

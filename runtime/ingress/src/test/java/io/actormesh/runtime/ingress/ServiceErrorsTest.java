@@ -2,7 +2,11 @@ package io.actormesh.runtime.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.test.ManualTicker;
 import java.time.Duration;
@@ -31,5 +35,26 @@ class ServiceErrorsTest {
         Stream.generate(() -> errors.redact(problem, "r1").detail()).limit(failures).toList();
     assertThat(details).noneMatch(detail -> detail.contains("secret"));
     return details.stream().filter(detail -> detail.contains("request ID r1")).count();
+  }
+
+  @Test
+  void hidesTheAddressesOfUnnamedNodes() {
+    Attempt attempt =
+        new Attempt("192.0.2.1:7355/0", Duration.ZERO, FailureCode.FORBIDDEN, Started.NO);
+    String message = "ingress@192.0.2.2:7355 on 192.0.2.2:7355 is not allowed to call shop/greet";
+    MeshFailure failure =
+        MeshFailure.of(
+            new FailureDetail(
+                FailureCode.FORBIDDEN,
+                "shop",
+                "greet",
+                message,
+                List.of(attempt),
+                Started.NO,
+                null));
+
+    assertThat(errors.redact(ProblemDetails.of(failure), "id").toString())
+        .contains("not allowed to call shop/greet")
+        .doesNotContain("192.0.2");
   }
 }

@@ -72,11 +72,19 @@ final class AccessExemptions {
   }
 
   private void checkStoredData() {
-    report(
+    List<String> keyed =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())
             .map(hosting -> hosting.contract().name())
-            .toList(),
+            .toList();
+    report(
+        plan.views().stream().map(view -> view.table().service()).distinct().toList(),
+        policy -> !keyed.contains(policy.service()) && policy.access().rules().isEmpty(),
+        "This node queries views without the access rules that other nodes may have configured for"
+            + " their sources",
+        "Configure the same access.rules on this node, or set them in a runtime policy.");
+    report(
+        keyed,
         policy ->
             policy.access().otherwise().denies(isProd())
                 && !OperationNames.STORED_DATA.stream()
