@@ -118,7 +118,7 @@ class ConsulExternalTest {
                   "caller",
                   agent,
                   "external.billing.lookup-interval = 1 h, services.billing.balance.algorithm ="
-                      + " round-robin",
+                      + " weighted-round-robin",
                   "")
               .start();
       try {
