@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RenamedFieldsTest {
 
   sealed interface Published {
-    record Save(String name, Kind kind, ActorRef<Item> replyTo) implements Published {}
+    record Save(String name, Published.Kind kind, ActorRef<Published.Item> replyTo)
+        implements Published {}
 
     record Item(String text, Map<String, Integer> sizes) {}
 
@@ -42,7 +43,8 @@ class RenamedFieldsTest {
   }
 
   sealed interface Unnumbered {
-    record Save(@FormerName("name") String title, Kind kind, ActorRef<Item> replyTo)
+    record Save(
+        @FormerName("name") String title, Unnumbered.Kind kind, ActorRef<Unnumbered.Item> replyTo)
         implements Unnumbered {}
 
     record Item(String body, Map<String, Long> sizes) {}

@@ -15,6 +15,7 @@ import io.grpc.CallOptions;
 import io.grpc.Server;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -103,11 +104,14 @@ final class EntryPoints implements AutoCloseable {
   private final OpenSsl files;
   private final HttpClient http;
   private final LabClient grpc;
-  private final HttpServer billing = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final HttpServer billing =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   /** A gRPC server without methods, whose status shows that a call has reached it. */
   private final Server cart =
-      NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
+      NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+          .build()
+          .start();
 
   EntryPoints(Path folder, String rules) throws Exception {
     files = OpenSsl.in(folder);
