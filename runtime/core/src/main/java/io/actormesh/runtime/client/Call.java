@@ -5,7 +5,6 @@ import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.diagnostics.CallSpan;
@@ -16,7 +15,6 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.limit.HttpResource;
 import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -48,9 +46,6 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   public final OperationTarget<C> target;
   public final C message;
-
-  /** The message of a call to an external service, or null for a call to a mesh service. */
-  public final @Nullable ExternalExchange external;
 
   public final String caller;
   public final long startedNanos;
@@ -177,11 +172,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     // The ingress counts the bytes of its generated routes, so they are not counted again here.
     boolean counted = route != null && !route.equals(RequestScope.ROUTE);
     this.bytes = counted ? null : target.limits().byteLimiter(flow());
-    this.external = target.external() == null ? null : (ExternalExchange) message;
     this.argument =
-        external != null
-            ? null
-            : CallArgument.of(target, message, settings.service().maxPayload(), bytes);
+        target.protocol().argumentOf(target, message, settings.service().maxPayload(), bytes);
     this.message =
         argument == null ? message : target.operation().withArgument(message, argument.local());
     this.baggage = settings.baggage();
@@ -200,9 +192,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @Override
   public Object operationHolder() {
-    return external == null
-        ? operation()
-        : HttpResource.of(operation(), external.request().http().target());
+    return target.protocol().operationHolder(this);
   }
 
   @Override
@@ -253,8 +243,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** Encodes the message for the first remote attempt. Later attempts reuse the encoded bytes. */
   public void encode(ByteBufAllocator buffers) {
     synchronized (this) {
-      if (payload == null && !released && external == null) {
-        payload = target.codec().encodeRequest(message, buffers, service.maxPayload());
+      if (payload == null && !released) {
+        payload = target.protocol().encode(this, buffers);
       }
     }
   }
@@ -336,7 +326,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   @Override
   public @Nullable String header(String name) {
     String value = baggage.get(name);
-    return value == null && external != null ? external.header(name) : value;
+    return value == null ? target.protocol().header(this, name) : value;
   }
 
   @Override
@@ -368,17 +358,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
         && !isArgumentConsumed();
   }
 
-  /**
-   * {@inheritDoc} A call that arrived from another cluster never leaves again, which prevents
-   * loops. A call with an idempotency key never leaves, because clusters do not share their keys.
-   */
   @Override
   public boolean mayLeaveCluster() {
-    return target.external() == null
-        && target.operation().canCrossClusters()
-        && !target.operation().deduplicated()
-        && !MeshCaller.isRemote(caller)
-        && !MeshCaller.isMirror(caller);
+    return target.protocol().mayLeaveCluster(this);
   }
 
   @Override
@@ -391,7 +373,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
    * replayed.
    */
   public boolean isArgumentConsumed() {
-    return external == null ? argument != null && argument.isConsumed() : external.isBodyConsumed();
+    return target.protocol().isArgumentConsumed(this);
   }
 
   /**
@@ -412,7 +394,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   /** Completes the call with a reply. Returns false if the call has already completed. */
   @CanIgnoreReturnValue
-  boolean succeed(Object reply) {
+  public boolean succeed(Object reply) {
     return complete(Outcome.replied(reply));
   }
 

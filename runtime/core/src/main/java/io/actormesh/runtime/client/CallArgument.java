@@ -17,13 +17,17 @@ import java.util.concurrent.Flow;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The streamed argument of a call. Any attempt can use the stream until its first element is
  * requested. From then on, the stream belongs to that attempt and the call cannot be retried.
+ *
+ * @hidden
  */
-final class CallArgument implements StreamObserver {
+@ApiStatus.Internal
+public final class CallArgument implements StreamObserver {
 
   private final Source<Object, NotUsed> source;
   private final ClientStreams streams;

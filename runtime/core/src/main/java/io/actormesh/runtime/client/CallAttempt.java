@@ -69,8 +69,8 @@ public final class CallAttempt<C> extends OutboundCall {
   private int requestBytes;
   private boolean unanswered;
 
-  /** The HTTP exchange, if this attempt has been sent to an external service. */
-  volatile @Nullable ExternalAttempt external;
+  /** Cancels this attempt, if its link keeps no table of attempts. Otherwise, it is null. */
+  public volatile @Nullable Runnable canceler;
 
   /** The concurrent attempts that this attempt competes with, or null if it cannot be hedged. */
   @Nullable HedgeRace<C> race;
@@ -90,17 +90,9 @@ public final class CallAttempt<C> extends OutboundCall {
    * @return false if the call has already completed and the attempt must not be sent
    */
   public boolean start() {
-    if (call.external != null) {
-      if (call.isCompleted()) {
-        return false;
-      }
-      requestBytes = call.external.request().http().body().size();
-    } else if (!endpoint.info().local()) {
-      payload = call.retainedPayload();
-      if (payload == null) {
-        return false;
-      }
-      requestBytes = payload.readableBytes();
+    requestBytes = call.target.protocol().prepare(this);
+    if (requestBytes < 0) {
+      return false;
     }
     number = call.earlierAttempts + call.history.countAttempt();
     if (call.span != null) {
@@ -113,6 +105,12 @@ public final class CallAttempt<C> extends OutboundCall {
     }
     call.current = this;
     return true;
+  }
+
+  /** Retains the encoded message. Returns its size, or -1 if the call has completed. */
+  int retainPayload() {
+    payload = call.retainedPayload();
+    return payload == null ? -1 : payload.readableBytes();
   }
 
   /** Starts this attempt as a hedge; see {@link #start}. */
@@ -140,7 +138,7 @@ public final class CallAttempt<C> extends OutboundCall {
     link.recall(this);
   }
 
-  Call<C> call() {
+  public Call<C> call() {
     return call;
   }
 
@@ -387,19 +385,20 @@ public final class CallAttempt<C> extends OutboundCall {
     call.fail(rejected.toFailure(call));
   }
 
-  void fail(AttemptFailure failure) {
+  public void fail(AttemptFailure failure) {
     recordResult(failure, 0);
     if (race == null || !race.absorbFailure(this, failure)) {
       call.attemptFailed(this, failure);
     }
   }
 
-  void recordResult(@Nullable AttemptFailure failure, int replyBytes) {
+  public void recordResult(@Nullable AttemptFailure failure, int replyBytes) {
     long now = ticker.nowNanos();
     recordResult(failure, replyBytes, now - startedNanos, now);
   }
 
-  void recordResult(@Nullable AttemptFailure failure, int replyBytes, long latencyNanos, long now) {
+  public void recordResult(
+      @Nullable AttemptFailure failure, int replyBytes, long latencyNanos, long now) {
     FailureCode code = failure == null ? null : failure.code();
     AttemptResult result = failure == null ? AttemptResult.ANSWERED : failure.result();
     if (unanswered && code == FailureCode.CANCELLED) {
@@ -410,7 +409,8 @@ public final class CallAttempt<C> extends OutboundCall {
         failure == null || failure.retryAfter() == null ? 0 : failure.retryAfter().toNanos();
     // A sheddable call waits behind all other calls, so its queue time and its rejection do not
     // predict the latency of higher priorities. The load reports still reflect its queue.
-    boolean sheddable = call.priority == Priority.SHEDDABLE && call.external == null;
+    boolean sheddable =
+        call.priority == Priority.SHEDDABLE && call.target.protocol().queuesByPriority();
     call.target
         .route()
         .onAttemptCompleted(
@@ -459,12 +459,12 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   /** Returns the span of this attempt, or null if it is not recorded. */
-  @Nullable MeshSpan span() {
+  public @Nullable MeshSpan span() {
     return span;
   }
 
   /** Makes the cancellation that is about to be reported count as a failure of the endpoint. */
-  void markUnanswered() {
+  public void markUnanswered() {
     unanswered = true;
   }
 }

@@ -53,16 +53,16 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class Clients implements AutoCloseable {
 
-  private final ClientEnvironment environment;
-  private final CallPath path;
+  final ClientEnvironment environment;
+  final CallPath path;
   private final MirroredCalls mirrored;
   private final RecentFailures failures;
-  private final Completions completions;
+  final Completions completions;
   private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<String, ServiceBulkhead> bulkheads = new ConcurrentHashMap<>();
-  private final ConcurrentMap<String, ExternalCalls> externals = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, DestinationCalls<?, ?>> externals = new ConcurrentHashMap<>();
 
   /** Creates the client factory for the node that {@code environment} describes. */
   public Clients(ClientEnvironment environment) {
@@ -100,11 +100,9 @@ public final class Clients implements AutoCloseable {
     return client.with(client.defaults().withOwner(parent.service()).onBehalfOf(parent));
   }
 
-  /** Creates the sender for an external service. Must be called at most once per service. */
-  public ExternalCalls addExternal(ExternalDestination destination) {
-    ExternalCalls calls = new ExternalCalls(destination, environment, path, completions);
+  /** Registers the sender of an external service. Must be called at most once per service. */
+  public void addExternal(DestinationCalls<?, ?> calls) {
     externals.put(calls.service(), calls);
-    return calls;
   }
 
   @SuppressWarnings("unchecked") // Each client is created from the contract that is its map key.
@@ -125,7 +123,7 @@ public final class Clients implements AutoCloseable {
    */
   public void clearEdgeCache() {
     clients.values().forEach(RoutedClient::clearEdgeCache);
-    externals.values().forEach(ExternalCalls::clearEdgeCache);
+    externals.values().forEach(DestinationCalls::clearEdgeCache);
   }
 
   private <C> RoutedClient<C> newClient(ServiceContract<C> contract) {

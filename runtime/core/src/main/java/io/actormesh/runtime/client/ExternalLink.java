@@ -1,6 +1,5 @@
 package io.actormesh.runtime.client;
 
-import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Link;
@@ -57,13 +56,13 @@ public final class ExternalLink implements Link {
   @Override
   public void send(OutboundCall outbound) {
     CallAttempt<?> attempt = (CallAttempt<?>) outbound;
-    ExternalExchange exchange = requireNonNull(attempt.call().external);
+    ExternalExchange exchange = ExternalProtocol.exchangeOf(attempt.call());
     exchange.discardErrorResponse();
     ExternalRequest request = exchange.request();
     Supplier<UpstreamRequest> recreate = request.recreate();
     boolean first = attempt.call().history.attempts() == 1 && !exchange.isMirrored();
     ExternalAttempt external = new ExternalAttempt(attempt, exchange, ticker, lastResponseNanos);
-    attempt.external = external;
+    attempt.canceler = external::cancel;
     Upstream upstream = request.isGrpc() ? grpc : request.http().isUpgrade() ? webSockets : http;
     if (first || recreate == null) {
       external.send(request.http(), upstream, loops);
@@ -78,9 +77,9 @@ public final class ExternalLink implements Link {
 
   @Override
   public void recall(OutboundCall outbound) {
-    ExternalAttempt external = ((CallAttempt<?>) outbound).external;
-    if (external != null) {
-      external.cancel();
+    Runnable canceler = ((CallAttempt<?>) outbound).canceler;
+    if (canceler != null) {
+      canceler.run();
     }
   }
 

@@ -2,7 +2,6 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.RoutedCall;
 import io.actormesh.router.cluster.ServiceRoute;
-import io.actormesh.runtime.policy.OperationDefaults;
 import io.actormesh.runtime.policy.OperationPolicy;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -52,15 +51,7 @@ public enum HedgeExclusion {
   }
 
   static @Nullable HedgeExclusion of(Call<?> call, boolean toRemoteCluster) {
-    if (call.external != null) {
-      return EXTERNAL;
-    }
-    HedgeExclusion exclusion =
-        of(
-            call,
-            call.policy,
-            call.target.route(),
-            OperationDefaults.isUnary(call.target.operation()));
+    HedgeExclusion exclusion = call.target.protocol().hedgeExclusion(call);
     if (exclusion != null) {
       return exclusion;
     }

@@ -43,7 +43,7 @@ public final class Hedging {
       new HedgeRace<>(attempt, operation(call.target, call.operation()), environment).start();
     } else if (call.history.attempts() == 1) {
       // The operation names of an external service are unbounded, so they share one entry.
-      String name = call.external == null ? call.operation() : "*";
+      String name = exclusion == HedgeExclusion.EXTERNAL ? "*" : call.operation();
       operation(call.target, name).recordExcluded(exclusion);
     }
   }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
-import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
@@ -54,10 +53,7 @@ public final class NoEndpointFailure {
 
   private static String describe(Call<?> call, EndpointSet endpoints) {
     if (endpoints.endpoints().isEmpty()) {
-      ExternalTarget external = call.target.external();
-      return external == null
-          ? "No node in the mesh hosts the service."
-          : external.discovery().describeEmptyResult();
+      return call.target.protocol().describeNoEndpoints();
     }
     return "None of the service's "
         + endpoints.endpoints().size()
@@ -76,14 +72,8 @@ public final class NoEndpointFailure {
           .map(endpoint -> endpoint.label() + " (" + endpoint.exclusion() + ")")
           .collect(Collectors.joining(", ", " No remote cluster is available: ", "."));
     }
-    if (call.service.traffic().failoverClusters().isEmpty() || call.target.external() != null) {
-      return "";
-    }
-    if (MeshCaller.isRemote(call.caller)) {
-      return " A call from another cluster does not fail over again.";
-    }
-    return call.target.operation().canCrossClusters()
+    return call.service.traffic().failoverClusters().isEmpty()
         ? ""
-        : " An operation with actor references does not fail over to another cluster.";
+        : call.target.protocol().describeNoFailover(call);
   }
 }

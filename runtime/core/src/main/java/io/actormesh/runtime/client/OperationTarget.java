@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param retries this node's retry budget for the service
  * @param waiting the queue of this node's calls that wait for an endpoint of the service
  * @param decisions the sampler that attaches routing decisions to failures
- * @param external the state of an external service, or null for a mesh service
+ * @param protocol the steps that depend on the kind of service
  * @hidden
  */
 @ApiStatus.Internal
@@ -47,7 +47,7 @@ public record OperationTarget<C>(
     CallStats stats,
     RouteDecisionSampler decisions,
     ClientStreams streams,
-    @Nullable ExternalTarget external) {
+    TargetProtocol protocol) {
 
   /** Creates the target for an operation of a contract. */
   public OperationTarget(
@@ -65,8 +65,20 @@ public record OperationTarget<C>(
       RouteDecisionSampler decisions,
       ClientStreams streams) {
     this(
-        operation, fields, groups, key, codec, route, limits, overload, retries, waiting, stats,
-        decisions, streams, null);
+        operation,
+        fields,
+        groups,
+        key,
+        codec,
+        route,
+        limits,
+        overload,
+        retries,
+        waiting,
+        stats,
+        decisions,
+        streams,
+        ActorProtocol.INSTANCE);
   }
 
   /** Returns the contract's operation. Must not be called for an external service. */

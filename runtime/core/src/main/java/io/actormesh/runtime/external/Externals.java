@@ -177,22 +177,22 @@ public final class Externals implements AutoCloseable {
             environment.random(),
             environment.timer());
     ExternalCalls calls =
-        environment
-            .clients()
-            .addExternal(
-                new ExternalDestination(
-                    route.route(),
-                    policy,
-                    discovery,
-                    environment.gate(),
-                    operation ->
-                        settings.deadlineConfigured()
-                            || policies.setsExternalDeadline(name, operation)
-                            || !policy
-                                .current()
-                                .operation(operation)
-                                .deadline()
-                                .equals(settings.deadline())));
+        new ExternalCalls(
+            new ExternalDestination(
+                route.route(),
+                policy,
+                discovery,
+                environment.gate(),
+                operation ->
+                    settings.deadlineConfigured()
+                        || policies.setsExternalDeadline(name, operation)
+                        || !policy
+                            .current()
+                            .operation(operation)
+                            .deadline()
+                            .equals(settings.deadline())),
+            environment.clients());
+    environment.clients().addExternal(calls);
     discovery.start();
     startFailures.remove(name);
     return new Service(settings, calls, endpoints, discovery, tls);

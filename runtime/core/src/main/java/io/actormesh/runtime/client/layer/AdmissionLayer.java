@@ -2,7 +2,6 @@ package io.actormesh.runtime.client.layer;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.client.ExternalTarget;
 import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.ExternalThrottle;
@@ -11,7 +10,6 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 
@@ -26,8 +24,9 @@ final class AdmissionLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer onward) {
-    ExternalTarget external = call.target.external();
-    if (external != null && rejectIfDenied(call, external)) {
+    String denial = call.target.protocol().denial(call);
+    if (denial != null) {
+      call.fail(FailureCode.FORBIDDEN, Started.NO, denial, null);
       return;
     }
     Refused rejection = call.target.limits().tryAcquire(call);
@@ -42,16 +41,6 @@ final class AdmissionLayer implements CallLayer {
               rejection.retryAfter());
       call.fail(MeshFailure.of(detail.by(limit(rejection))));
     }
-  }
-
-  /** Applies the access rules of an external service, which has no host that could apply them. */
-  private static boolean rejectIfDenied(Call<?> call, ExternalTarget external) {
-    Refusal denial =
-        external.access().externalRefusal(call.service.access(), call.caller, call.identity);
-    if (denial != null) {
-      call.fail(FailureCode.FORBIDDEN, Started.NO, denial.detail(), null);
-    }
-    return denial != null;
   }
 
   private static LimitReached limit(Refused rejection) {

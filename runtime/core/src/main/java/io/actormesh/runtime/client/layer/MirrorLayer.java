@@ -37,7 +37,7 @@ final class MirrorLayer implements CallLayer {
       if (rule != null && random.nextDouble() < rule.share()) {
         mirroredCalls.mirror(call, rule);
       }
-    } else if (call.external != null && findRule(rules, call) != null) {
+    } else if (call.target.contractOperation() == null && findRule(rules, call) != null) {
       mirroredCalls.reportSkipped(call);
     }
   }

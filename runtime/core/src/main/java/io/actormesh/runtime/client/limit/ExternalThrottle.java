@@ -32,7 +32,7 @@ public final class ExternalThrottle {
   }
 
   static boolean appliesTo(Call<?> call) {
-    return call.external != null && !call.external.request().proxied();
+    return call.target.protocol().infersOverload(call);
   }
 
   /** Returns null if the call is admitted, in which case {@link #release} must follow. */
@@ -51,7 +51,7 @@ public final class ExternalThrottle {
   static Outcome outcomeOf(Call<?> call) {
     MeshFailure failure = requireNonNull(call.outcome()).failure();
     return outcomeOf(
-        failure == null ? null : failure.code(), requireNonNull(call.external).wasOverloaded());
+        failure == null ? null : failure.code(), call.target.protocol().wasOverloaded(call));
   }
 
   /**

@@ -12,7 +12,6 @@ import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Outcome;
 import io.actormesh.runtime.client.diagnostics.CallJson;
 import io.actormesh.runtime.client.layer.CallPath;
-import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.policy.OperationPolicy;
 import java.util.List;
@@ -58,14 +57,9 @@ public final class MirroredCalls {
    */
   public boolean canMirror(Call<?> call) {
     Object reply = originalReply(call);
-    if (reply == null || !call.policy.idempotent()) {
-      return false;
-    }
-    if (call.external != null) {
-      return call.external.canMirror(reply);
-    }
-    Operation<?> operation = call.target.operation();
-    return !operation.streamsReply() && !operation.streamsArgument();
+    return reply != null
+        && call.policy.idempotent()
+        && call.target.protocol().canMirror(call, reply);
   }
 
   /** Returns the reply, or null if the call has failed or is itself a mirrored call. */
@@ -125,7 +119,7 @@ public final class MirroredCalls {
           new Call<>(
               path,
               call.target,
-              mirroredMessage(call),
+              call.target.protocol().mirroredMessage(call),
               terms,
               (mirrored, outcome) ->
                   executeOrDrop(
@@ -138,11 +132,6 @@ public final class MirroredCalls {
       serviceStats.recordFailure(
           summarize(call, "", rule), "failed to send the mirrored call: " + e);
     }
-  }
-
-  @SuppressWarnings("unchecked") // The message of a call to an external service is its exchange.
-  private static <C> C mirroredMessage(Call<C> call) {
-    return call.external == null ? call.message : (C) call.external.mirroredCopy();
   }
 
   private CallSettings mirroredCallSettings(Call<?> call, MirrorRule rule) {

@@ -1,4 +1,4 @@
-package io.actormesh.runtime.client.diagnostics;
+package io.actormesh.runtime.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
