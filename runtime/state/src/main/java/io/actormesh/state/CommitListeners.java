@@ -1,11 +1,11 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.host.actor.SupervisorNames;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.ConsumerStore.Listener;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
-import io.actormesh.runtime.state.StoringService;
 import io.actormesh.state.BatchingJournal.Insert;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ final class CommitListeners implements Extension {
     if (entries.isEmpty()) {
       return;
     }
-    String service = StoringService.serviceOf(actor);
+    String service = SupervisorNames.serviceOf(actor);
     for (Entry entry : entries) {
       EventSource source = entry.source;
       boolean matches = isEntity(source, persistenceId);

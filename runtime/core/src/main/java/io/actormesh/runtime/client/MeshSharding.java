@@ -1,6 +1,6 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.host.keyed.KeyedActors;
+import io.actormesh.runtime.host.instance.KeyedMessage;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -86,7 +86,7 @@ public final class MeshSharding {
             () -> parentPath.child("$shard"),
             command -> {
               if (command instanceof ClusterSharding.Passivate<?> passivate) {
-                parent.tell(new KeyedActors.Passivate(passivate.entity()));
+                parent.tell(new KeyedMessage.Passivate(passivate.entity()));
               } else {
                 deadLetters.tell(command);
               }

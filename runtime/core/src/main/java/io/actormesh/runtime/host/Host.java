@@ -8,16 +8,13 @@ import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.actor.ServiceSpawner;
-import io.actormesh.runtime.host.dedup.Deduplication;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceChange;
+import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.host.keyed.KeyReader;
-import io.actormesh.runtime.host.keyed.KeyedActors;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.InboundHandler;
@@ -207,36 +204,16 @@ public final class Host implements InboundHandler, AutoCloseable {
   }
 
   /**
-   * Starts hosting a keyed service. Each key in the partitions that this node holds has a dedicated
-   * actor, which is created when the first call for the key arrives.
+   * Starts hosting a keyed service, whose only instance is the parent of its entities.
    *
-   * @param ownership the partitions that this node holds
-   * @param behavior creates the behavior of the actor for a given key
+   * @param leaseCheck returns whether this node may serve its partitions
+   * @param parent creates the behavior of the instance, which must handle {@link KeyedMessage}s
    */
   public <C> CompletionStage<HostedService> hostKeyed(
       ServiceContract<C> contract,
-      PartitionOwnership ownership,
-      Function<String, Behavior<C>> behavior) {
-    return hostKeyed(contract, ownership, behavior, null);
-  }
-
-  /**
-   * Starts hosting a keyed service that may have deduplicated operations.
-   *
-   * @param deduplication the state of those operations, or null if there are none
-   */
-  public <C> CompletionStage<HostedService> hostKeyed(
-      ServiceContract<C> contract,
-      PartitionOwnership ownership,
-      Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication) {
-    KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
-    return host(
-        contract,
-        1,
-        ownership::holdsLease,
-        true,
-        instance -> KeyedActors.create(instance, ownership, keys, behavior, deduplication));
+      BooleanSupplier leaseCheck,
+      Function<Instance<C>, Behavior<RunToken>> parent) {
+    return host(contract, 1, leaseCheck, true, parent);
   }
 
   private static <C> Function<Instance<C>, Behavior<RunToken>> intercepted(

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import io.actormesh.runtime.host.actor.SupervisorNames;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -42,7 +43,7 @@ public final class EventOrigins implements Extension {
   /** Returns the origin of a write, or null if the actor is not an entity of a keyed service. */
   public @Nullable EventOrigin take(ActorRef actor) {
     EventOrigin origin = byActor.remove(actor);
-    return origin != null || StoringService.serviceOf(actor.path()).isEmpty()
+    return origin != null || SupervisorNames.serviceOf(actor.path()).isEmpty()
         ? origin
         : EventOrigin.NONE;
   }

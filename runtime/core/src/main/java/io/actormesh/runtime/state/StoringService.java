@@ -1,5 +1,6 @@
 package io.actormesh.runtime.state;
 
+import io.actormesh.runtime.host.actor.SupervisorNames;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.typed.Behavior;
@@ -15,16 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoringService {
 
-  private static final String PREFIX = "actormesh-";
-
   private static final ThreadLocal<@Nullable ActorPath> ACTOR = new ThreadLocal<>();
 
   private StoringService() {}
-
-  /** Returns the name of the system actor that supervises the actors of a service. */
-  public static String supervisorName(String service, long uniqueNumber) {
-    return PREFIX + service + "-" + uniqueNumber;
-  }
 
   /**
    * Runs a serialization task with the given actor's service set as the current service of this
@@ -70,16 +64,6 @@ public final class StoringService {
    */
   static String current() {
     ActorPath actor = ACTOR.get();
-    return actor == null ? "" : serviceOf(actor);
-  }
-
-  /** Returns the service of an entity's actor, or an empty string for any other actor. */
-  public static String serviceOf(ActorPath actor) {
-    // The path of an entity's actor is /system/<supervisor>/<instance>/<key>.
-    String supervisor = actor.parent().parent().name();
-    int end = supervisor.lastIndexOf('-');
-    return supervisor.startsWith(PREFIX) && end > PREFIX.length()
-        ? supervisor.substring(PREFIX.length(), end)
-        : "";
+    return actor == null ? "" : SupervisorNames.serviceOf(actor);
   }
 }

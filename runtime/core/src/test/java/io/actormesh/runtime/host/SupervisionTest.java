@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.keyed.KeyedActors;
 import io.actormesh.runtime.host.keyed.KeyedSettings;
 import io.actormesh.runtime.host.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.Refusal;
@@ -387,7 +388,8 @@ class SupervisionTest {
         switch (placement) {
           case STATELESS -> MESH.host.host(contract, behavior);
           case SINGLETON -> MESH.host.hostSingleton(contract, behavior, () -> true);
-          case KEYED -> MESH.host.hostKeyed(contract, ownership(), key -> behavior.get());
+          case KEYED ->
+              KeyedActors.host(MESH.host, contract, ownership(), key -> behavior.get(), null);
         };
     hosted.toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
   }

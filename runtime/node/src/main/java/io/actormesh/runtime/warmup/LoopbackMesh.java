@@ -18,6 +18,7 @@ import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.HostStreams;
+import io.actormesh.runtime.host.keyed.KeyedActors;
 import io.actormesh.runtime.host.keyed.KeyedSettings;
 import io.actormesh.runtime.host.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.LinkEnvironment;
@@ -170,7 +171,8 @@ final class LoopbackMesh {
   CompletionStage<?> serve() {
     return ownership == null
         ? host.host(EchoService.CONTRACT, EchoService::create)
-        : host.hostKeyed(EchoService.CONTRACT, ownership, key -> EchoService.create());
+        : KeyedActors.host(
+            host, EchoService.CONTRACT, ownership, key -> EchoService.create(), null);
   }
 
   CallMetrics metrics() {

@@ -2,7 +2,7 @@ package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.keyed.KeyedActors;
+import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.host.reply.ReplyRef;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -85,6 +85,6 @@ final class LateMessageRouter {
   }
 
   private void forward(String instance, String key, LateMessage message) {
-    forward.accept(instance, service.keyed() ? new KeyedActors.Forward(key, message) : message);
+    forward.accept(instance, service.keyed() ? new KeyedMessage.Forward(key, message) : message);
   }
 }

@@ -7,7 +7,6 @@ import io.actormesh.runtime.host.actor.ServiceSupervisor.Command;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -61,8 +60,7 @@ public final class ServiceSpawner {
             .select(context.name(), context.policy(), context.keyed() ? keyExecutor : null);
     // The name includes a sequence number, because the supervisor of a withdrawn service with the
     // same name may not have terminated yet.
-    String name =
-        StoringService.supervisorName(context.name(), SUPERVISOR_SEQUENCE.incrementAndGet());
+    String name = SupervisorNames.of(context.name(), SUPERVISOR_SEQUENCE.incrementAndGet());
     ActorRef<Command> supervisor =
         environment
             .system()

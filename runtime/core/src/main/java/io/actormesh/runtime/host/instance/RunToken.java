@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.host.keyed.KeyedActors;
 import org.apache.pekko.actor.DeadLetterSuppression;
 
 /**
@@ -9,6 +8,6 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * behind by a stopped actor are not logged as dead letters, because the corresponding calls are
  * still in the host's queue.
  */
-public enum RunToken implements KeyedActors.Message, DeadLetterSuppression {
+public enum RunToken implements KeyedMessage, DeadLetterSuppression {
   RUN
 }

@@ -3,12 +3,17 @@ package io.actormesh.runtime.host.keyed;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.host.HostedService;
 import io.actormesh.runtime.host.actor.CallInterceptor;
-import io.actormesh.runtime.host.actor.LateMessage;
 import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.dedup.Deduplication;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.KeyedMessage;
+import io.actormesh.runtime.host.instance.KeyedMessage.Forward;
+import io.actormesh.runtime.host.instance.KeyedMessage.Passivate;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.reply.RefusalMessages;
 import io.actormesh.runtime.host.reply.StoreFailures;
@@ -23,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,16 +50,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedActors<C> {
 
-  /** A message to the parent actor. */
-  public interface Message {}
-
   /**
    * A request to stop a partition's entities if they have not been used recently. The node
    * continues to serve their keys.
    *
    * @param stopped completed when those entities have stopped
    */
-  record StopUnused(int partition, CompletableFuture<Done> stopped) implements Message {}
+  record StopUnused(int partition, CompletableFuture<Done> stopped) implements KeyedMessage {}
 
   /**
    * A request to stop all entities of a partition as soon as they have finished their calls.
@@ -62,40 +65,32 @@ public final class KeyedActors<C> {
    * @param released completed when all entities of the partition have stopped
    */
   record Release(int partition, Duration timeout, CompletableFuture<Done> released)
-      implements Message {}
+      implements KeyedMessage {}
 
   /**
    * A request to stop the actor of a key and to buffer the key's new calls until {@link Resume}.
    *
    * @param stopped completed when the key has no actor
    */
-  record Suspend(String key, CompletableFuture<Done> stopped) implements Message {}
+  record Suspend(String key, CompletableFuture<Done> stopped) implements KeyedMessage {}
 
   /** A request to release a suspension that was created by {@link Suspend}. */
-  record Resume(String key) implements Message {}
+  record Resume(String key) implements KeyedMessage {}
 
-  /**
-   * A request to stop an entity after its calls have finished. Its next call starts a new actor.
-   */
-  public record Passivate(ActorRef<?> entity) implements Message {}
-
-  /** A message for the terminated actor of a key. */
-  public record Forward(String key, LateMessage message) implements Message {}
-
-  private enum Tick implements Message {
+  private enum Tick implements KeyedMessage {
     CHECK_IDLE,
     CHECK_PENDING_STOPS,
     CHECK_SUSPENSIONS
   }
 
   /** A timer message indicating that the restart backoff of a key has elapsed. */
-  private record Retry(String key) implements Message {}
+  private record Retry(String key) implements KeyedMessage {}
 
   /**
    * A notification that an incoming partition has arrived or that the wait for it has ended, so the
    * calls that were buffered for it can be processed.
    */
-  private record FlushEarlyCalls(int partition) implements Message {}
+  private record FlushEarlyCalls(int partition) implements KeyedMessage {}
 
   private record EarlyCall<C>(String key, Delivery<C> delivery) {}
 
@@ -104,8 +99,8 @@ public final class KeyedActors<C> {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-  private final ActorContext<Message> context;
-  private final TimerScheduler<Message> timers;
+  private final ActorContext<KeyedMessage> context;
+  private final TimerScheduler<KeyedMessage> timers;
   private final Instance<C> instance;
   private final PartitionOwnership ownership;
   private final KeyedSettings settings;
@@ -126,8 +121,8 @@ public final class KeyedActors<C> {
   private final IdleActors<C> idleActors;
 
   private KeyedActors(
-      ActorContext<Message> context,
-      TimerScheduler<Message> timers,
+      ActorContext<KeyedMessage> context,
+      TimerScheduler<KeyedMessage> timers,
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
@@ -141,19 +136,39 @@ public final class KeyedActors<C> {
     this.keys = keys;
     this.deduplication = deduplication;
     this.behavior = behavior;
-    ActorRef<Message> self = context.getSelf();
+    ActorRef<KeyedMessage> self = context.getSelf();
     this.earlyCalls =
         new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
     this.idleActors = new IdleActors<>(actors, settings.idleAfter(), this::stop);
   }
 
-  public static <C> Behavior<RunToken> create(
+  /**
+   * Starts hosting a keyed service. Each key in the partitions that this node holds has a dedicated
+   * actor, which is created when the first call for the key arrives.
+   *
+   * @param behavior creates the behavior of the actor for a given key
+   * @param deduplication the state of the deduplicated operations, or null if there are none
+   */
+  public static <C> CompletionStage<HostedService> host(
+      Host host,
+      ServiceContract<C> contract,
+      PartitionOwnership ownership,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
+    KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
+    return host.hostKeyed(
+        contract,
+        ownership::holdsLease,
+        instance -> create(instance, ownership, keys, behavior, deduplication));
+  }
+
+  private static <C> Behavior<RunToken> create(
       Instance<C> instance,
       PartitionOwnership ownership,
       KeyReader<C> keys,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication) {
-    return Behaviors.<Message>setup(
+    return Behaviors.<KeyedMessage>setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
@@ -163,11 +178,11 @@ public final class KeyedActors<C> {
         .narrow();
   }
 
-  private Behavior<Message> run() {
+  private Behavior<KeyedMessage> run() {
     timers.startTimerWithFixedDelay(Tick.CHECK_IDLE, idleActors.stepInterval());
     ownership.onParentStarted(context.getSelf());
     instance.lifecycle().onActorStarted(context.getSelf().narrow());
-    return Behaviors.receive(Message.class)
+    return Behaviors.receive(KeyedMessage.class)
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
@@ -188,7 +203,7 @@ public final class KeyedActors<C> {
         .build();
   }
 
-  private Behavior<Message> onToken() {
+  private Behavior<KeyedMessage> onToken() {
     instance.scheduler().onTokenReceived();
     HostedCall<C> call = instance.scheduler().claim();
     long batchStartNanos = call == null ? 0 : call.startedNanos();
@@ -233,7 +248,7 @@ public final class KeyedActors<C> {
     }
   }
 
-  private Behavior<Message> onFlushEarlyCalls(FlushEarlyCalls command) {
+  private Behavior<KeyedMessage> onFlushEarlyCalls(FlushEarlyCalls command) {
     for (EarlyCall<C> buffered : earlyCalls.remove(command.partition())) {
       admitAfterWait(buffered.key(), buffered.delivery());
     }
@@ -316,7 +331,7 @@ public final class KeyedActors<C> {
     }
   }
 
-  private Behavior<Message> onForward(Forward forward) {
+  private Behavior<KeyedMessage> onForward(Forward forward) {
     KeyActor<C> actor = actors.get(forward.key());
     if (actor != null && actor.actor != null && actor.isBusy()) {
       actor.actor.unsafeUpcast().tell(forward.message());
@@ -324,7 +339,7 @@ public final class KeyedActors<C> {
     return Behaviors.same();
   }
 
-  private Behavior<Message> onRetry(Retry retry) {
+  private Behavior<KeyedMessage> onRetry(Retry retry) {
     KeyActor<C> actor = actors.get(retry.key());
     if (actor != null && actor.actor == null) {
       actor.removeCalls().forEach(delivery -> redeliver(actor, delivery));
@@ -382,7 +397,7 @@ public final class KeyedActors<C> {
     }
   }
 
-  private Behavior<Message> onTerminated(Terminated signal, @Nullable Throwable thrown) {
+  private Behavior<KeyedMessage> onTerminated(Terminated signal, @Nullable Throwable thrown) {
     KeyActor<C> actor = byRef.remove(signal.getRef());
     if (actor == null) {
       return Behaviors.same();
@@ -462,47 +477,47 @@ public final class KeyedActors<C> {
             StoreFailures.describeFully(cause));
   }
 
-  private Behavior<Message> onIdleTick() {
+  private Behavior<KeyedMessage> onIdleTick() {
     calls.sweep();
     idleActors.passivateIdle(instance.nowNanos());
     return Behaviors.same();
   }
 
-  private Behavior<Message> onStopUnused(StopUnused command) {
+  private Behavior<KeyedMessage> onStopUnused(StopUnused command) {
     byPartition.stopUnused(command.partition(), instance.nowNanos(), command.stopped());
     return pollPendingStops();
   }
 
-  private Behavior<Message> onRelease(Release command) {
+  private Behavior<KeyedMessage> onRelease(Release command) {
     long deadlineNanos = instance.nowNanos() + command.timeout().toNanos();
     byPartition.stopAll(command.partition(), deadlineNanos, command.released());
     return pollPendingStops();
   }
 
-  private Behavior<Message> pollPendingStops() {
+  private Behavior<KeyedMessage> pollPendingStops() {
     if (byPartition.pollPending(instance.nowNanos())) {
       timers.startSingleTimer(Tick.CHECK_PENDING_STOPS, POLL_INTERVAL);
     }
     return Behaviors.same();
   }
 
-  private Behavior<Message> onSuspend(Suspend command) {
+  private Behavior<KeyedMessage> onSuspend(Suspend command) {
     suspensions.suspend(command.key(), command.stopped(), instance.nowNanos());
     return pollSuspensions();
   }
 
-  private Behavior<Message> onPassivate(Passivate command) {
+  private Behavior<KeyedMessage> onPassivate(Passivate command) {
     KeyActor<C> actor = byRef.get(command.entity());
     if (actor == null || suspensions.isSuspended(actor.key)) {
       return Behaviors.same();
     }
-    ActorRef<Message> self = context.getSelf();
+    ActorRef<KeyedMessage> self = context.getSelf();
     CompletableFuture<Done> stopped = new CompletableFuture<>();
     var unused = stopped.thenRun(() -> self.tell(new Resume(actor.key)));
     return onSuspend(new Suspend(actor.key, stopped));
   }
 
-  private Behavior<Message> pollSuspensions() {
+  private Behavior<KeyedMessage> pollSuspensions() {
     if (suspensions.stopActors(this::tryStop, instance.nowNanos())) {
       timers.startSingleTimer(Tick.CHECK_SUSPENSIONS, POLL_INTERVAL);
     }
@@ -526,13 +541,13 @@ public final class KeyedActors<C> {
     return true;
   }
 
-  private Behavior<Message> onResume(Resume command) {
+  private Behavior<KeyedMessage> onResume(Resume command) {
     suspensions.resume(command.key()).forEach(delivery -> admitAfterWait(command.key(), delivery));
     batch.send();
     return Behaviors.same();
   }
 
-  private Behavior<Message> onPostStop() {
+  private Behavior<KeyedMessage> onPostStop() {
     ownership.onParentStopped();
     byPartition.onAllTerminated();
     return Behaviors.same();

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.keyed;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.host.instance.KeyedMessage;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class PartitionOwnership {
   private final boolean localStateOnly;
   private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
-  private volatile @Nullable ActorRef<KeyedActors.Message> parent;
+  private volatile @Nullable ActorRef<KeyedMessage> parent;
 
   /**
    * Creates an instance that holds no partitions.
@@ -174,8 +175,8 @@ public final class PartitionOwnership {
     send(command, command.released());
   }
 
-  private void send(KeyedActors.Message command, CompletableFuture<Done> done) {
-    ActorRef<KeyedActors.Message> current = parent;
+  private void send(KeyedMessage command, CompletableFuture<Done> done) {
+    ActorRef<KeyedMessage> current = parent;
     if (current == null) {
       done.complete(Done.getInstance());
     } else {
@@ -183,7 +184,7 @@ public final class PartitionOwnership {
     }
   }
 
-  void onParentStarted(ActorRef<KeyedActors.Message> actor) {
+  void onParentStarted(ActorRef<KeyedMessage> actor) {
     parent = actor;
   }
 

@@ -66,7 +66,7 @@ class BatchedKeysTest {
     KeyedSettings settings = new KeyedSettings(1, Duration.ofHours(1), 10, 10);
     PartitionOwnership ownership = new PartitionOwnership("id", settings, () -> true, false);
     ownership.hold(0);
-    mesh.host.hostKeyed(CONTRACT, ownership, this::echo).toCompletableFuture().join();
+    KeyedActors.host(mesh.host, CONTRACT, ownership, this::echo, null).toCompletableFuture().join();
     assertThat(say("other").awaitReply()).isEqualTo("other");
     FakeCall blocked = say("blocked");
     assertThat(blockingStarted.await(20, TimeUnit.SECONDS)).isTrue();

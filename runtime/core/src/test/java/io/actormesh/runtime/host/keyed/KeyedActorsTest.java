@@ -66,7 +66,9 @@ class KeyedActorsTest {
     for (int partition = 0; partition < PARTITIONS; partition++) {
       ownership.hold(partition);
     }
-    mesh.host.hostKeyed(CONTRACT, ownership, this::tally).toCompletableFuture().join();
+    KeyedActors.host(mesh.host, CONTRACT, ownership, this::tally, null)
+        .toCompletableFuture()
+        .join();
   }
 
   @AfterEach

@@ -15,6 +15,7 @@ import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.host.keyed.KeyedActors;
 import io.actormesh.runtime.host.keyed.KeyedSettings;
 import io.actormesh.runtime.host.keyed.PartitionOwnership;
 import io.actormesh.runtime.node.HostedHealth;
@@ -190,7 +191,8 @@ public final class KeyedServices {
                     hosting.contract(), factory(hosting, clients.forProbe(name, system))))
         .thenCompose(
             deduplicated ->
-                host.hostKeyed(
+                KeyedActors.host(
+                    host,
                     hosting.contract(),
                     ownership,
                     factory(hosting, serviceClients),
