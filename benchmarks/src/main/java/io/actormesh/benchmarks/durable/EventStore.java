@@ -1,6 +1,6 @@
 package io.actormesh.benchmarks.durable;
 
-import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.state.JdbcStateStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.IdempotencyStore;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.state.IdempotencyTable.NewEntry;
 import java.sql.Connection;
 import java.sql.SQLException;

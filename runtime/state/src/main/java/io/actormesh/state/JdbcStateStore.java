@@ -2,10 +2,10 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateDatabase;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.RowChange;
 import io.actormesh.runtime.state.view.RowContent;
@@ -30,7 +30,8 @@ final class JdbcViewStore implements ViewStore {
 
   private static final String SNAPSHOT =
       "SELECT {sequenceNumber}, {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload} FROM"
-          + " {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} >= ? ORDER BY 1 DESC LIMIT 1";
+          + " {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} >= ? ORDER BY 1 DESC LIMIT"
+          + " 1";
 
   private static final String FIRST_EVENT =
       "SELECT 1 FROM {event_journal} WHERE {persistenceId} = ? AND {sequenceNumber} = 1"

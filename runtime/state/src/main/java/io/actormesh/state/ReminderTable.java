@@ -2,8 +2,8 @@ package io.actormesh.state;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
-import io.actormesh.runtime.state.StateSettings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.view.ViewStore.Entry;
 import io.actormesh.runtime.state.view.ViewTable;
 import io.actormesh.state.PooledStatements.Work;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.ConsumerStore.Acknowledgement;
@@ -14,7 +15,6 @@ import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
 import java.nio.file.Path;

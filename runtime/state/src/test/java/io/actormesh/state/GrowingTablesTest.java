@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
-import io.actormesh.runtime.state.StateSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.PekkoOverrides;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.state.StateSerializer;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.state.Account.Deposit;
 import io.actormesh.testkit.MeshCluster;

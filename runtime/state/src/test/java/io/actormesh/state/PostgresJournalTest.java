@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.state.BatchingJournal.Insert;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.JournalTable.Recovery;

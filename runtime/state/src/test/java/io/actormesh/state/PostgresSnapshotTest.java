@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.state.StateSettings;
+import io.actormesh.runtime.config.StateSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

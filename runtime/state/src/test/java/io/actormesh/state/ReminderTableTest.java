@@ -3,9 +3,9 @@ package io.actormesh.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.test.UnusedPorts;
 import java.nio.file.Path;
 import java.util.List;

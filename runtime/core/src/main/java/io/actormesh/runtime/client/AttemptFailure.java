@@ -95,7 +95,7 @@ public record AttemptFailure(
   }
 
   /** Creates a failure for an attempt that the link could not complete. */
-  static AttemptFailure of(
+  public static AttemptFailure of(
       LinkFailure failure, boolean mayHaveRun, String detail, @Nullable LimitReached limit) {
     Started started = mayHaveRun ? Started.MAYBE : Started.NO;
     if (failure == LinkFailure.DEADLINE) {
@@ -117,7 +117,7 @@ public record AttemptFailure(
    * Creates a non-retryable failure. Used if the call was not sent, or if it would fail in the same
    * way on every other endpoint.
    */
-  static AttemptFailure of(FailureCode code, String message) {
+  public static AttemptFailure of(FailureCode code, String message) {
     return new AttemptFailure(
         code, code.started(), Evidence.FINAL, message, Phase.SENT, null, null);
   }

@@ -60,7 +60,7 @@ public final class AttemptHistory {
    *
    * @param last the status reported by the call's final failure
    */
-  Started started(Started last) {
+  public Started started(Started last) {
     Started furthest = last;
     for (Attempt attempt : failed) {
       if (furthest == Started.NO || attempt.started() == Started.YES) {

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
-import io.actormesh.runtime.state.StateSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

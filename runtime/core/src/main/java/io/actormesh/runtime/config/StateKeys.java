@@ -1,7 +1,5 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.runtime.state.DatabaseUrl;
-import io.actormesh.runtime.state.StateSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

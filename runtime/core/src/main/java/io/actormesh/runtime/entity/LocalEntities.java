@@ -2,7 +2,7 @@ package io.actormesh.runtime.entity;
 
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.StateDatabase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.external;
 
 import io.actormesh.router.cluster.ExternalRoute;
 import io.actormesh.runtime.config.HostPort;
-import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.external.http.UpstreamTls;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;

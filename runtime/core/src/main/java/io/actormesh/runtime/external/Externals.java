@@ -2,9 +2,9 @@ package io.actormesh.runtime.external;
 
 import com.typesafe.config.Config;
 import io.actormesh.router.cluster.ExternalRoute;
-import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.ExternalDestination;
-import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.external.call.ExternalCalls;
+import io.actormesh.runtime.external.http.UpstreamTls;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ExternalDefaults;
 import io.actormesh.runtime.policy.HostOnlySettings;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.link.http.Upstream;
+import io.actormesh.runtime.external.http.Upstream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -3,12 +3,12 @@ package io.actormesh.runtime.external;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.external.HealthProbe.Result;
-import io.actormesh.runtime.link.http.Exchange;
-import io.actormesh.runtime.link.http.ResponseHandler;
-import io.actormesh.runtime.link.http.Upstream;
-import io.actormesh.runtime.link.http.UpstreamFailure;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
+import io.actormesh.runtime.external.http.Exchange;
+import io.actormesh.runtime.external.http.ResponseHandler;
+import io.actormesh.runtime.external.http.Upstream;
+import io.actormesh.runtime.external.http.UpstreamFailure;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.link.http.StreamedBody;
+import io.actormesh.runtime.external.http.StreamedBody;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

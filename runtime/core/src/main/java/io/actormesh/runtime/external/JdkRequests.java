@@ -1,7 +1,7 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.client.ExternalRequest;
-import io.actormesh.runtime.link.http.UpstreamRequest;
+import io.actormesh.runtime.external.call.ExternalRequest;
+import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.remote;
 
-import io.actormesh.runtime.link.http.StreamedBody;
+import io.actormesh.runtime.external.http.StreamedBody;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.pekko.util.ByteString;

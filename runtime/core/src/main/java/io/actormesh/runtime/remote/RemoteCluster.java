@@ -5,7 +5,7 @@ import io.actormesh.router.EndpointState;
 import io.actormesh.router.NodeHealth;
 import io.actormesh.runtime.config.HostPort;
 import io.actormesh.runtime.config.RemoteClusterSettings;
-import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.external.http.UpstreamTls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

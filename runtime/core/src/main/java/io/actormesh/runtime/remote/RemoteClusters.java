@@ -4,7 +4,7 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.cluster.RemoteEndpoints;
 import io.actormesh.router.traffic.ClusterTarget;
 import io.actormesh.runtime.config.RemoteClusterSettings;
-import io.actormesh.runtime.link.http.UpstreamTls;
+import io.actormesh.runtime.external.http.UpstreamTls;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.policy.TrafficPolicy;
 import java.util.ArrayList;

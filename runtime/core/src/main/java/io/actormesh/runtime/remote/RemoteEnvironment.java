@@ -2,8 +2,8 @@ package io.actormesh.runtime.remote;
 
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.external.http.HttpTransport;
 import io.actormesh.runtime.link.LinkLoops;
-import io.actormesh.runtime.link.http.HttpTransport;
 import io.actormesh.runtime.policy.Policies;
 import java.time.Duration;
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.remote;
 
+import io.actormesh.runtime.external.http.UpstreamFailure;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Phase;
@@ -8,7 +9,6 @@ import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.RemoteCompletion;
 import io.actormesh.runtime.link.RemoteFailure;
-import io.actormesh.runtime.link.http.UpstreamFailure;
 import io.actormesh.runtime.policy.Policies;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

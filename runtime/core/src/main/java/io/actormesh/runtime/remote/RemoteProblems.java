@@ -2,12 +2,12 @@ package io.actormesh.runtime.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.RemoteFailure;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.actormesh.runtime.remote;
 
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.external.http.Exchange;
+import io.actormesh.runtime.external.http.ResponseHandler;
+import io.actormesh.runtime.external.http.UpstreamFailure;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.OutboundCall;
-import io.actormesh.runtime.link.http.Exchange;
-import io.actormesh.runtime.link.http.ResponseHandler;
-import io.actormesh.runtime.link.http.UpstreamFailure;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpHeaders;

@@ -2,15 +2,15 @@ package io.actormesh.runtime.remote;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.actormesh.runtime.external.http.Exchange;
+import io.actormesh.runtime.external.http.ResponseHandler;
+import io.actormesh.runtime.external.http.UpstreamFailure;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
-import io.actormesh.runtime.link.http.Exchange;
-import io.actormesh.runtime.link.http.ResponseHandler;
-import io.actormesh.runtime.link.http.UpstreamFailure;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.Flow;

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.config.StateSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

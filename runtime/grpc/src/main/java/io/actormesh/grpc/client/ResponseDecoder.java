@@ -1,6 +1,9 @@
 package io.actormesh.grpc.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.actormesh.runtime.external.http.ResponseStream;
+import io.actormesh.runtime.external.http.UpstreamFailure;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -10,9 +13,6 @@ import io.actormesh.runtime.grpc.GrpcFramingException;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcMessage;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.actormesh.runtime.link.http.ResponseStream;
-import io.actormesh.runtime.link.http.UpstreamFailure;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

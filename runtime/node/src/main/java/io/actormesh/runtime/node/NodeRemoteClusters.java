@@ -5,7 +5,7 @@ import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.link.http.HttpTransport;
+import io.actormesh.runtime.external.http.HttpTransport;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.remote.RemoteClusters;
 import io.actormesh.runtime.remote.RemoteEnvironment;

@@ -2,11 +2,11 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.ingress.CallGateway;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -3,12 +3,12 @@ package io.actormesh.runtime.ingress.proxy;
 import static io.actormesh.runtime.ingress.proxy.ProxyRoute.MAX_DEADLINE;
 
 import io.actormesh.runtime.client.CallOptions;
-import io.actormesh.runtime.client.ExternalRequest;
+import io.actormesh.runtime.external.call.ExternalRequest;
+import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressExtension;

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import io.actormesh.runtime.external.http.ResponseStream;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcStatus;
@@ -8,9 +11,6 @@ import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.stream.OpenStream;
-import io.actormesh.runtime.link.http.ResponseStream;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;

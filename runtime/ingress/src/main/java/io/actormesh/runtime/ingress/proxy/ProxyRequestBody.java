@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.link.http.StreamedBody;
+import io.actormesh.runtime.external.http.StreamedBody;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;

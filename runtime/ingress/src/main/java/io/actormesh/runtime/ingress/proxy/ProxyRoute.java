@@ -1,8 +1,9 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.client.ExternalCalls;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.external.call.ExternalCalls;
+import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.CallGateway;
@@ -13,7 +14,6 @@ import io.actormesh.runtime.ingress.RequestExchange;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
-import io.actormesh.runtime.link.http.UpstreamRequest;
 import io.actormesh.runtime.policy.SessionPolicy;
 import java.time.Duration;
 import java.util.Optional;

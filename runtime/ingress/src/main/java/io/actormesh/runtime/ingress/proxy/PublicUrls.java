@@ -2,9 +2,9 @@ package io.actormesh.runtime.ingress.proxy;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamResponse;
-import io.actormesh.runtime.link.http.UpstreamSettings;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamResponse;
+import io.actormesh.runtime.external.http.UpstreamSettings;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import java.util.List;

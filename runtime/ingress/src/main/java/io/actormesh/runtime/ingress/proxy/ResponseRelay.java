@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import io.actormesh.runtime.external.http.ResponseStream;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
-import io.actormesh.runtime.link.http.ResponseStream;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;

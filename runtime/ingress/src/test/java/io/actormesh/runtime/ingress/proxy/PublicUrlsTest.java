@@ -2,9 +2,9 @@ package io.actormesh.runtime.ingress.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.link.http.HttpProtocol;
-import io.actormesh.runtime.link.http.UpstreamRequest;
-import io.actormesh.runtime.link.http.UpstreamSettings;
+import io.actormesh.runtime.external.http.HttpProtocol;
+import io.actormesh.runtime.external.http.UpstreamRequest;
+import io.actormesh.runtime.external.http.UpstreamSettings;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;

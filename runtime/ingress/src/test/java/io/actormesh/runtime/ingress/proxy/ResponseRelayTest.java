@@ -2,8 +2,8 @@ package io.actormesh.runtime.ingress.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.link.http.ResponseStream;
-import io.actormesh.runtime.link.http.UpstreamFailure;
+import io.actormesh.runtime.external.http.ResponseStream;
+import io.actormesh.runtime.external.http.UpstreamFailure;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.ImmediateEventExecutor;

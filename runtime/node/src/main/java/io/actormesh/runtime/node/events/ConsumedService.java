@@ -2,8 +2,8 @@ package io.actormesh.runtime.node.events;
 
 import io.actormesh.runtime.events.delivery.LocalSource;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
-import io.actormesh.runtime.host.keyed.PersistenceIds;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.state.ConsumerStore;

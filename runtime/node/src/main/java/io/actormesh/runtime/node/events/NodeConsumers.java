@@ -11,7 +11,7 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.node.NodeClients;
 import io.actormesh.runtime.node.NodePlan;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.events;
 
 import io.actormesh.runtime.host.actor.PersistenceSetup;
-import io.actormesh.runtime.host.keyed.PersistenceIds;
+import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.node.NodeClients;
 import io.actormesh.runtime.state.EventSource;

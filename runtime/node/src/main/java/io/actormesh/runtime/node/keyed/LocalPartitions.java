@@ -4,7 +4,7 @@ import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PartitionOwnership;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

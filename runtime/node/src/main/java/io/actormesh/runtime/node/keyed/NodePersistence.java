@@ -1,18 +1,18 @@
 package io.actormesh.runtime.node.keyed;
 
 import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.entity.EntityServer;
 import io.actormesh.runtime.entity.LocalEntities;
 import io.actormesh.runtime.entity.StoredEntities;
 import io.actormesh.runtime.host.Host;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
-import io.actormesh.runtime.host.keyed.PersistenceIds;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.node.NodePlan;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSerializer;
-import io.actormesh.runtime.state.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
 import java.util.Collections;

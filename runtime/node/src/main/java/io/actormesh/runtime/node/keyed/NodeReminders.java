@@ -2,7 +2,7 @@ package io.actormesh.runtime.node.keyed;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.node.KeyedPlacement;
 import io.actormesh.runtime.node.NodePlan;
 import io.actormesh.runtime.reminder.MeshMarkers;

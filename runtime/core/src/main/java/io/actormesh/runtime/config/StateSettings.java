@@ -1,0 +1,48 @@
+package io.actormesh.runtime.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The settings under {@code actormesh.state}.
+ *
+ * @param url the JDBC URL, or an empty string for this node's embedded database
+ * @param passwordFile a file that is read for every new connection, and overrides the password
+ * @param directory the directory of the embedded database
+ * @param connections the maximum number of connections for actors
+ * @param createsTables whether the node creates missing tables
+ * @hidden
+ */
+@ApiStatus.Internal
+public record StateSettings(
+    String url,
+    String user,
+    String password,
+    Optional<Path> passwordFile,
+    Path directory,
+    int connections,
+    boolean createsTables) {
+
+  /** Creates settings without a password file. */
+  public StateSettings(
+      String url,
+      String user,
+      String password,
+      Path directory,
+      int connections,
+      boolean createsTables) {
+    this(url, user, password, Optional.empty(), directory, connections, createsTables);
+  }
+
+  /** Returns whether the node uses an embedded database, which other nodes cannot read. */
+  public boolean embedded() {
+    return url.isEmpty();
+  }
+
+  /** Returns the location of the database, without anything that could be a credential. */
+  @Override
+  public String toString() {
+    return embedded() ? directory.toString() : DatabaseUrl.redact(url);
+  }
+}

@@ -1,0 +1,62 @@
+package io.actormesh.runtime.external.call;
+
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.DestinationCalls;
+import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.runtime.client.MeshFuture;
+import io.actormesh.runtime.client.Outcome;
+import io.actormesh.runtime.client.TargetProtocol;
+import io.actormesh.runtime.external.http.UpstreamResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Sends HTTP requests to one external service. Thread-safe. */
+public final class ExternalCalls extends DestinationCalls<ExternalExchange, UpstreamResponse> {
+  public ExternalCalls(ExternalDestination destination, Clients clients) {
+    super(destination, clients);
+  }
+
+  /**
+   * Sends a request. The future completes with any response, regardless of its status, or fails
+   * with a {@link MeshFailure}. The deadline applies until the response is delivered; the receiver
+   * of a streamed body must subscribe to it or cancel it. Canceling the future aborts the request.
+   *
+   * <p>A streamed request body is not canceled if the call fails before the body is subscribed to.
+   */
+  public MeshFuture<UpstreamResponse> send(ExternalRequest request, CallOptions options) {
+    return send(request, options, null);
+  }
+
+  /**
+   * Sends a request on behalf of a hosted service.
+   *
+   * @param owner the caller of a call that has no parent call, or null to use the node's name
+   */
+  public MeshFuture<UpstreamResponse> send(
+      ExternalRequest request, CallOptions options, @Nullable String owner) {
+    return start(
+        new ExternalExchange(request, false),
+        request.operation(),
+        request.http().idempotent(),
+        options,
+        owner);
+  }
+
+  @Override
+  protected TargetProtocol protocol(ExternalDestination service, String operation) {
+    return new ExternalProtocol(
+        service.discovery(), service.gate().ofExternal(service(), operation));
+  }
+
+  @Override
+  protected @Nullable UpstreamResponse responseOf(ExternalExchange message, Outcome outcome) {
+    return outcome.reply() == null
+        ? message.takeErrorResponse()
+        : (UpstreamResponse) outcome.reply();
+  }
+
+  @Override
+  protected void discard(UpstreamResponse response) {
+    ExternalExchange.discard(response);
+  }
+}

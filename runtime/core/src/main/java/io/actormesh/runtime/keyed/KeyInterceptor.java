@@ -1,0 +1,206 @@
+package io.actormesh.runtime.keyed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.host.actor.ActorPhase;
+import io.actormesh.runtime.host.actor.ReplyRefs;
+import io.actormesh.runtime.host.actor.ServiceInterceptor;
+import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.throttle.Limiter;
+import java.util.ArrayDeque;
+import java.util.Set;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs calls in the actor of a key. Each call arrives as a {@link Delivery}. A deferred delivery
+ * has not started, so {@link KeyedActors} redelivers it to the key's next actor if the current
+ * actor stops.
+ */
+sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits DeduplicatingInterceptor {
+
+  private final String key;
+
+  /**
+   * The deferred deliveries. The field is null instead of empty to save memory, because a node can
+   * have a million idle entities.
+   */
+  private @Nullable ArrayDeque<Delivery<C>> deferred;
+
+  private @Nullable RuntimeException startFailure;
+
+  /** The attribution of writes, or null unless the behavior is persistent and has recovered. */
+  private @Nullable WriteAttribution writes;
+
+  KeyInterceptor(Instance<C> instance, String key) {
+    super(instance);
+    this.key = key;
+  }
+
+  /** Stops the actor if its factory throws. Pekko would log the exception for every key. */
+  @Override
+  public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
+    try {
+      return super.aroundStart(context, target);
+    } catch (RuntimeException e) {
+      startFailure = e;
+      instance.exceptions().log("The actor of " + describe() + " failed to start", e);
+      return Behaviors.stopped();
+    }
+  }
+
+  /** Returns the exception with which the behavior failed to start, or null. */
+  @Nullable RuntimeException startFailure() {
+    return startFailure;
+  }
+
+  @Override
+  protected boolean isCall(Object message) {
+    return message instanceof Delivery<?>;
+  }
+
+  @Override
+  protected Behavior<C> runCall(
+      Object message, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    Delivery<C> delivery = cast(message);
+    HostedCall<C> call = delivery.call();
+    if (dropIfEnded(delivery)) {
+      return Behaviors.same();
+    }
+    if (!call.holdsLease()) {
+      call.fail(RefusalMessages.leaseNotHeld(instance.service()), Limiter.Outcome.IGNORED);
+      return Behaviors.same();
+    }
+    Refusal tooLate = instance.running().checkTimeLeft(call);
+    if (tooLate != null) {
+      call.fail(tooLate, Limiter.Outcome.DROPPED);
+      return Behaviors.same();
+    }
+    return start(delivery, context, target);
+  }
+
+  /** Passes a call that is still waiting for a reply to the behavior. */
+  Behavior<C> start(Delivery<C> delivery, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    delivery.markStarted();
+    if (writes != null) {
+      writes.begin(context, delivery.call().context());
+    }
+    try {
+      return run(delivery.call(), delivery.message(), context, target);
+    } finally {
+      delivery.onHandlerReturned();
+    }
+  }
+
+  @Override
+  protected Behavior<C> receiveOther(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    if (writes != null && phase() == ActorPhase.IDLE) {
+      Set<ReplyRef> calls = ReplyRefs.in(message);
+      writes.begin(context, calls.size() == 1 ? calls.iterator().next().context() : null);
+    }
+    return super.receiveOther(context, message, target);
+  }
+
+  @Override
+  protected void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+    if (phase() == ActorPhase.WRITING) {
+      return;
+    }
+    if (writes != null) {
+      writes.end();
+    }
+    if (phase() != ActorPhase.IDLE) {
+      writes = null;
+    } else if (started != null && writes == null) {
+      writes = new WriteAttribution(started);
+    } else if (started != null && writes != null) {
+      writes.onIdle(started);
+    }
+  }
+
+  @Override
+  protected void onStopped() {
+    if (writes != null) {
+      writes.end();
+    }
+  }
+
+  @Override
+  protected void defer(Object message) {
+    if (deferred == null) {
+      deferred = new ArrayDeque<>(2);
+    }
+    // Remove expired calls first. They do not count against keyed.calls-per-key, so the queue could
+    // otherwise grow without bound.
+    while (!deferred.isEmpty() && dropIfEnded(deferred.getFirst())) {
+      deferred.removeFirst();
+    }
+    deferred.addLast(cast(message));
+  }
+
+  /** Defers a call ahead of all other deferred calls. */
+  final void deferFirst(Delivery<C> delivery) {
+    if (deferred == null) {
+      deferred = new ArrayDeque<>(2);
+    }
+    deferred.addFirst(delivery);
+  }
+
+  @Override
+  protected boolean hasDeferred() {
+    return deferred != null;
+  }
+
+  @Override
+  protected Behavior<C> runDeferred(TypedActorContext<?> context, ReceiveTarget<C> target) {
+    ArrayDeque<Delivery<C>> waiting = requireNonNull(deferred);
+    Delivery<C> oldest = waiting.removeFirst();
+    if (waiting.isEmpty()) {
+      deferred = null;
+    }
+    return runCall(oldest, context, target);
+  }
+
+  @Override
+  protected void rejectDeferred(Refusal refusal) {
+    if (deferred == null) {
+      return;
+    }
+    for (Delivery<C> delivery : deferred) {
+      if (!delivery.call().promised()) {
+        delivery.fail(refusal);
+      }
+    }
+    deferred.removeIf(KeyInterceptor::dropIfEnded);
+    if (deferred.isEmpty()) {
+      deferred = null;
+    }
+  }
+
+  @Override
+  protected String describe() {
+    return instance.service() + " " + key;
+  }
+
+  /** Returns whether a call has already ended, and releases its permit if it is overdue. */
+  private static boolean dropIfEnded(Delivery<?> delivery) {
+    HostedCall<?> call = delivery.call();
+    boolean ended = call.ended();
+    if (ended) {
+      call.releaseIfOverdue(Limiter.Outcome.DROPPED);
+    }
+    return ended;
+  }
+
+  @SuppressWarnings("unchecked") // Only KeyedActors<C> sends deliveries to this actor.
+  private Delivery<C> cast(Object message) {
+    return (Delivery<C>) message;
+  }
+}

@@ -1,0 +1,555 @@
+package io.actormesh.runtime.keyed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.host.HostedService;
+import io.actormesh.runtime.host.actor.CallInterceptor;
+import io.actormesh.runtime.host.actor.RestartBackoff;
+import io.actormesh.runtime.host.instance.HostedCall;
+import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.KeyedMessage;
+import io.actormesh.runtime.host.instance.KeyedMessage.Forward;
+import io.actormesh.runtime.host.instance.KeyedMessage.Passivate;
+import io.actormesh.runtime.host.instance.RunToken;
+import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.reply.StoreFailures;
+import io.actormesh.runtime.keyed.dedup.Deduplication;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.throttle.Limiter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parent actor of a keyed service's entities on this node. It takes calls from the host's queue
+ * and delivers each call to the actor of its key, which it starts on demand and passivates when
+ * idle. It never blocks on an entity.
+ */
+public final class KeyedActors<C> {
+
+  /**
+   * A request to stop a partition's entities if they have not been used recently. The node
+   * continues to serve their keys.
+   *
+   * @param stopped completed when those entities have stopped
+   */
+  record StopUnused(int partition, CompletableFuture<Done> stopped) implements KeyedMessage {}
+
+  /**
+   * A request to stop all entities of a partition as soon as they have finished their calls.
+   *
+   * @param timeout the time after which entities are stopped even if they have unfinished calls
+   * @param released completed when all entities of the partition have stopped
+   */
+  record Release(int partition, Duration timeout, CompletableFuture<Done> released)
+      implements KeyedMessage {}
+
+  /**
+   * A request to stop the actor of a key and to buffer the key's new calls until {@link Resume}.
+   *
+   * @param stopped completed when the key has no actor
+   */
+  record Suspend(String key, CompletableFuture<Done> stopped) implements KeyedMessage {}
+
+  /** A request to release a suspension that was created by {@link Suspend}. */
+  record Resume(String key) implements KeyedMessage {}
+
+  private enum Tick implements KeyedMessage {
+    CHECK_IDLE,
+    CHECK_PENDING_STOPS,
+    CHECK_SUSPENSIONS
+  }
+
+  /** A timer message indicating that the restart backoff of a key has elapsed. */
+  private record Retry(String key) implements KeyedMessage {}
+
+  /**
+   * A notification that an incoming partition has arrived or that the wait for it has ended, so the
+   * calls that were buffered for it can be processed.
+   */
+  private record FlushEarlyCalls(int partition) implements KeyedMessage {}
+
+  private record EarlyCall<C>(String key, Delivery<C> delivery) {}
+
+  private static final Props PROPS =
+      DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+  private final ActorContext<KeyedMessage> context;
+  private final TimerScheduler<KeyedMessage> timers;
+  private final Instance<C> instance;
+  private final PartitionOwnership ownership;
+  private final KeyedSettings settings;
+  private final KeyReader<C> keys;
+  private final @Nullable Deduplication deduplication;
+  private final Function<String, Behavior<C>> behavior;
+
+  /** The entities by key, in approximately least-recently-used order. */
+  private final Map<String, KeyActor<C>> actors = new LinkedHashMap<>();
+
+  private final Map<ActorRef<?>, KeyActor<C>> byRef = new HashMap<>();
+  private final ActorsByPartition<C> byPartition = new ActorsByPartition<>(this::stop);
+  private final CallsByKey<KeyActor<C>, Delivery<C>> calls =
+      new CallsByKey<>(KeyActor::checkFinished);
+  private final DeliveryBatch<Delivery<C>> batch = new DeliveryBatch<>();
+  private final KeySuspensions<C> suspensions = new KeySuspensions<>();
+  private final EarlyCalls<EarlyCall<C>> earlyCalls;
+  private final IdleActors<C> idleActors;
+
+  private KeyedActors(
+      ActorContext<KeyedMessage> context,
+      TimerScheduler<KeyedMessage> timers,
+      Instance<C> instance,
+      PartitionOwnership ownership,
+      KeyReader<C> keys,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
+    this.context = context;
+    this.timers = timers;
+    this.instance = instance;
+    this.ownership = ownership;
+    this.settings = ownership.settings();
+    this.keys = keys;
+    this.deduplication = deduplication;
+    this.behavior = behavior;
+    ActorRef<KeyedMessage> self = context.getSelf();
+    this.earlyCalls =
+        new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
+    this.idleActors = new IdleActors<>(actors, settings.idleAfter(), this::stop);
+  }
+
+  /**
+   * Starts hosting a keyed service. Each key in the partitions that this node holds has a dedicated
+   * actor, which is created when the first call for the key arrives.
+   *
+   * @param behavior creates the behavior of the actor for a given key
+   * @param deduplication the state of the deduplicated operations, or null if there are none
+   */
+  public static <C> CompletionStage<HostedService> host(
+      Host host,
+      ServiceContract<C> contract,
+      PartitionOwnership ownership,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
+    KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
+    return host.hostKeyed(
+        contract,
+        ownership::holdsLease,
+        instance -> create(instance, ownership, keys, behavior, deduplication));
+  }
+
+  private static <C> Behavior<RunToken> create(
+      Instance<C> instance,
+      PartitionOwnership ownership,
+      KeyReader<C> keys,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication) {
+    return Behaviors.<KeyedMessage>setup(
+            context ->
+                Behaviors.withTimers(
+                    timers ->
+                        new KeyedActors<>(
+                                context, timers, instance, ownership, keys, behavior, deduplication)
+                            .run()))
+        .narrow();
+  }
+
+  private Behavior<KeyedMessage> run() {
+    timers.startTimerWithFixedDelay(Tick.CHECK_IDLE, idleActors.stepInterval());
+    ownership.onParentStarted(context.getSelf());
+    instance.lifecycle().onActorStarted(context.getSelf().narrow());
+    return Behaviors.receive(KeyedMessage.class)
+        .onMessageEquals(RunToken.RUN, this::onToken)
+        .onMessage(StopUnused.class, this::onStopUnused)
+        .onMessage(Release.class, this::onRelease)
+        .onMessage(Suspend.class, this::onSuspend)
+        .onMessage(Resume.class, this::onResume)
+        .onMessage(Passivate.class, this::onPassivate)
+        .onMessageEquals(Tick.CHECK_SUSPENSIONS, this::pollSuspensions)
+        .onMessage(FlushEarlyCalls.class, this::onFlushEarlyCalls)
+        .onMessage(Forward.class, this::onForward)
+        .onMessage(Retry.class, this::onRetry)
+        .onMessageEquals(Tick.CHECK_IDLE, this::onIdleTick)
+        .onMessageEquals(Tick.CHECK_PENDING_STOPS, this::pollPendingStops)
+        .onSignal(
+            ChildFailed.class,
+            failed -> onTerminated(failed, RefusalMessages.unwrap(failed.getCause())))
+        .onSignal(Terminated.class, stopped -> onTerminated(stopped, null))
+        .onSignal(PostStop.class, signal -> onPostStop())
+        .build();
+  }
+
+  private Behavior<KeyedMessage> onToken() {
+    instance.scheduler().onTokenReceived();
+    HostedCall<C> call = instance.scheduler().claim();
+    long batchStartNanos = call == null ? 0 : call.startedNanos();
+    for (int batchSize = 1; call != null; batchSize++) {
+      dispatch(call);
+      long batchAgeNanos =
+          instance.scheduler().recordRunTime(call) + call.startedNanos() - batchStartNanos;
+      call =
+          DeliveryBatch.hasCapacity(batchSize, batchAgeNanos)
+              ? instance.scheduler().claimAnother()
+              : null;
+    }
+    batch.send();
+    instance.scheduler().onTokenProcessed(null);
+    return Behaviors.same();
+  }
+
+  private void dispatch(HostedCall<C> call) {
+    C message = CallInterceptor.decode(call);
+    if (message == null) {
+      return;
+    }
+    Object fieldValue = keys.key(call.operation(), message);
+    Optional<String> problem =
+        HeldPartitions.validateKey(ownership.field(), fieldValue, call.entityKey());
+    Object value = fieldValue == null ? call.entityKey() : fieldValue;
+    if (value == null || problem.isPresent()) {
+      reject(
+          call,
+          Refusal.of(
+              RefusalReason.BAD_KEY,
+              "invalid entity key: " + problem.orElse("the key is missing")));
+      return;
+    }
+    String key = value.toString();
+    int partition = HeldPartitions.partitionOf(key, settings.partitions());
+    Delivery<C> delivery = new Delivery<>(call, message);
+    if (earlyCalls.shouldBuffer(partition)) {
+      earlyCalls.add(partition, new EarlyCall<>(key, delivery));
+    } else {
+      admit(key, partition, delivery, call.startedNanos());
+    }
+  }
+
+  private Behavior<KeyedMessage> onFlushEarlyCalls(FlushEarlyCalls command) {
+    for (EarlyCall<C> buffered : earlyCalls.remove(command.partition())) {
+      admitAfterWait(buffered.key(), buffered.delivery());
+    }
+    batch.send();
+    return Behaviors.same();
+  }
+
+  private void admitAfterWait(String key, Delivery<C> delivery) {
+    HostedCall<C> call = delivery.call();
+    if (call.ended()) {
+      call.releaseIfOverdue(Limiter.Outcome.DROPPED);
+    } else {
+      admit(
+          key,
+          HeldPartitions.partitionOf(key, settings.partitions()),
+          delivery,
+          instance.nowNanos());
+    }
+  }
+
+  private void admit(String key, int partition, Delivery<C> delivery, long now) {
+    HostedCall<C> call = delivery.call();
+    if (!ownership.holds(partition)) {
+      reject(call, RefusalMessages.partitionNotHeld(instance.service(), key));
+      return;
+    }
+    if (suspensions.isSuspended(key)) {
+      if (!suspensions.tryHold(key, delivery, settings.callsPerKey())) {
+        reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
+      }
+      return;
+    }
+    KeyActor<C> actor =
+        actors.computeIfAbsent(key, newKey -> new KeyActor<>(newKey, partition, calls, now));
+    if (actor.isFull(settings.callsPerKey())) {
+      reject(call, instance.running().keyBusy(key, settings.callsPerKey()));
+      return;
+    }
+    if (rejectedDuringBackoff(actor, call, now)) {
+      return;
+    }
+    Refusal overShare = actor.tryCharge(instance.running(), call, now);
+    if (overShare != null) {
+      reject(call, overShare);
+      return;
+    }
+    if (call.oneWay()) {
+      call.accept();
+    }
+    deliver(actor, delivery, now);
+  }
+
+  private static void reject(HostedCall<?> call, Refusal refusal) {
+    call.fail(refusal, Limiter.Outcome.UNUSED);
+  }
+
+  /**
+   * Rejects a call that arrives during the restart backoff of its key, if the key's last actor
+   * failed to start or could not access its store. The next actor is likely to fail in the same
+   * way, so a waiting call would only occupy a permit. Returns whether the call was rejected.
+   */
+  private static boolean rejectedDuringBackoff(KeyActor<?> actor, HostedCall<?> call, long now) {
+    Refusal rejection = actor.rejection;
+    if (rejection == null || call.promised() || !actor.isBackingOff(now)) {
+      return false;
+    }
+    reject(call, rejection);
+    return true;
+  }
+
+  private void deliver(KeyActor<C> actor, Delivery<C> delivery, long now) {
+    actor.add(delivery, now);
+    if (actor.isBackingOff(now)) {
+      timers.startSingleTimer(
+          actor, new Retry(actor.key), Duration.ofNanos(actor.notBeforeNanos - now));
+    } else if (actor.actor == null) {
+      start(actor, now);
+    } else if (!actor.stopping) {
+      batch.add(actor.actor, delivery);
+    }
+  }
+
+  private Behavior<KeyedMessage> onForward(Forward forward) {
+    KeyActor<C> actor = actors.get(forward.key());
+    if (actor != null && actor.actor != null && actor.isBusy()) {
+      actor.actor.unsafeUpcast().tell(forward.message());
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onRetry(Retry retry) {
+    KeyActor<C> actor = actors.get(retry.key());
+    if (actor != null && actor.actor == null) {
+      actor.removeCalls().forEach(delivery -> redeliver(actor, delivery));
+    }
+    return Behaviors.same();
+  }
+
+  /**
+   * Passes a call to the key's next actor after the previous actor terminated without starting the
+   * call.
+   */
+  private void redeliver(KeyActor<C> actor, Delivery<C> delivery) {
+    long now = instance.nowNanos();
+    if (!ownership.holds(actor.partition)) {
+      reject(delivery.call(), RefusalMessages.partitionNotHeld(instance.service(), actor.key));
+    } else if (!rejectedDuringBackoff(actor, delivery.call(), now)) {
+      deliver(actor, delivery, now);
+      batch.send();
+    }
+  }
+
+  private void start(KeyActor<C> actor, long now) {
+    if (byRef.size() >= settings.maxActors()) {
+      idleActors.evictOne(now);
+    }
+    KeyInterceptor<C> interceptor =
+        deduplication == null
+            ? new KeyInterceptor<>(instance, actor.key)
+            : new DeduplicatingInterceptor<>(instance, actor.key, deduplication);
+    Behavior<Delivery<C>> intercepted =
+        Behaviors.<Object, C>intercept(
+                () -> interceptor, Behaviors.setup(actorContext -> behavior.apply(actor.key)))
+            .narrow();
+    String name = URLEncoder.encode(actor.key, StandardCharsets.UTF_8);
+    ActorRef<Delivery<C>> ref = context.spawn(intercepted, name, PROPS);
+    context.watch(ref);
+    actor.actor = ref;
+    actor.interceptor = interceptor;
+    actor.stopping = false;
+    actor.spawnedNanos = now;
+    for (Delivery<C> delivery : actor.calls()) {
+      if (!delivery.started()) {
+        ref.tell(delivery);
+      }
+    }
+    byRef.put(ref, actor);
+    instance.setActorCount(byRef.size());
+    byPartition.add(actor);
+  }
+
+  private void stop(KeyActor<C> actor) {
+    if (actor.actor != null && !actor.stopping) {
+      actor.stopping = true;
+      context.stop(actor.actor);
+    }
+  }
+
+  private Behavior<KeyedMessage> onTerminated(Terminated signal, @Nullable Throwable thrown) {
+    KeyActor<C> actor = byRef.remove(signal.getRef());
+    if (actor == null) {
+      return Behaviors.same();
+    }
+    instance.setActorCount(byRef.size());
+    long now = instance.nowNanos();
+    boolean stopRequested = actor.stopping;
+    actor.removeStreams().forEach(instance.streams()::terminate);
+    byPartition.remove(actor);
+    actor.actor = null;
+    actor.stopping = false;
+    KeyInterceptor<C> interceptor = requireNonNull(actor.interceptor);
+    Throwable cause = thrown == null ? interceptor.startFailure() : thrown;
+    boolean startFailed = !stopRequested && !interceptor.wasReady();
+    Refusal refusal = RefusalMessages.stopped();
+    if (cause != null) {
+      String name = interceptor.describe();
+      backOff(actor, cause, now);
+      actor.rejection =
+          startFailed || StoreFailures.isStoreFailure(cause)
+              ? RefusalMessages.startFailed(name, cause)
+              : null;
+      refusal =
+          startFailed
+              ? RefusalMessages.startFailed(name, cause)
+              : RefusalMessages.actorFailed(name, cause);
+    }
+    boolean replace = interceptor.isReplaceable() && !stopRequested;
+    for (Delivery<C> delivery : actor.removeCalls()) {
+      if (replace && delivery.started()) {
+        calls.add(actor, delivery);
+        continue;
+      }
+      // Calls are not redelivered after a failed start, because the next actor would fail in the
+      // same way.
+      if (delivery.started()
+          || startFailed
+          || (stopRequested && suspensions.isSuspended(actor.key))) {
+        delivery.fail(refusal);
+      } else {
+        redeliver(actor, delivery);
+      }
+    }
+    if (replace && actor.actor == null && actor.isBusy()) {
+      // The successor receives the late messages of the started calls, and delays a handoff for
+      // them.
+      start(actor, now);
+    }
+    if (actor.actor == null && !actor.isBusy() && (cause == null || stopRequested)) {
+      actors.remove(actor.key);
+    }
+    // If this was the partition's last entity, complete the pending stop requests immediately.
+    // Calls are waiting for the partition to be released, and the polling timer would delay them by
+    // two ticks of Pekko's scheduler.
+    return byPartition.isEmpty(actor.partition) ? pollPendingStops() : Behaviors.same();
+  }
+
+  private void backOff(KeyActor<C> actor, Throwable cause, long now) {
+    // Store failures do not increase the backoff, so that all keys recover promptly after an outage
+    // of any length.
+    actor.backoff =
+        StoreFailures.isStoreFailure(cause)
+            ? RestartBackoff.NONE
+            : actor.backoff.afterFailure(now - actor.spawnedNanos, instance.restartPolicy());
+    Duration delay = actor.backoff.delay(instance.restartPolicy());
+    actor.notBeforeNanos = now + delay.toNanos();
+    if (requireNonNull(actor.interceptor).startFailure() != null) {
+      return;
+    }
+    context
+        .getLog()
+        .warn(
+            "The actor of service {} for key {} failed and can be restarted in {} ms: {}",
+            instance.service(),
+            actor.key,
+            delay.toMillis(),
+            StoreFailures.describeFully(cause));
+  }
+
+  private Behavior<KeyedMessage> onIdleTick() {
+    calls.sweep();
+    idleActors.passivateIdle(instance.nowNanos());
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onStopUnused(StopUnused command) {
+    byPartition.stopUnused(command.partition(), instance.nowNanos(), command.stopped());
+    return pollPendingStops();
+  }
+
+  private Behavior<KeyedMessage> onRelease(Release command) {
+    long deadlineNanos = instance.nowNanos() + command.timeout().toNanos();
+    byPartition.stopAll(command.partition(), deadlineNanos, command.released());
+    return pollPendingStops();
+  }
+
+  private Behavior<KeyedMessage> pollPendingStops() {
+    if (byPartition.pollPending(instance.nowNanos())) {
+      timers.startSingleTimer(Tick.CHECK_PENDING_STOPS, POLL_INTERVAL);
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onSuspend(Suspend command) {
+    suspensions.suspend(command.key(), command.stopped(), instance.nowNanos());
+    return pollSuspensions();
+  }
+
+  private Behavior<KeyedMessage> onPassivate(Passivate command) {
+    KeyActor<C> actor = byRef.get(command.entity());
+    if (actor == null || suspensions.isSuspended(actor.key)) {
+      return Behaviors.same();
+    }
+    ActorRef<KeyedMessage> self = context.getSelf();
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    var unused = stopped.thenRun(() -> self.tell(new Resume(actor.key)));
+    return onSuspend(new Suspend(actor.key, stopped));
+  }
+
+  private Behavior<KeyedMessage> pollSuspensions() {
+    if (suspensions.stopActors(this::tryStop, instance.nowNanos())) {
+      timers.startSingleTimer(Tick.CHECK_SUSPENSIONS, POLL_INTERVAL);
+    }
+    return Behaviors.same();
+  }
+
+  private boolean tryStop(String key, boolean force) {
+    KeyActor<C> actor = actors.get(key);
+    if (actor == null) {
+      return true;
+    }
+    if (!force && !actor.canStop(instance.nowNanos())) {
+      return false;
+    }
+    if (actor.actor != null) {
+      stop(actor);
+      return false;
+    }
+    actor.removeCalls().forEach(delivery -> delivery.fail(RefusalMessages.stopped()));
+    actors.remove(key);
+    return true;
+  }
+
+  private Behavior<KeyedMessage> onResume(Resume command) {
+    suspensions.resume(command.key()).forEach(delivery -> admitAfterWait(command.key(), delivery));
+    batch.send();
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onPostStop() {
+    ownership.onParentStopped();
+    byPartition.onAllTerminated();
+    return Behaviors.same();
+  }
+}

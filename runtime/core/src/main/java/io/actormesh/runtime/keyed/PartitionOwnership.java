@@ -1,0 +1,195 @@
+package io.actormesh.runtime.keyed;
+
+import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.host.instance.KeyedMessage;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of a keyed service that this node holds. The partition assignment logic updates
+ * them, and {@link KeyedActors} reads them. This class is thread-safe.
+ */
+public final class PartitionOwnership {
+
+  private final String field;
+  private final KeyedSettings settings;
+  private final BooleanSupplier leaseCheck;
+  private final boolean localStateOnly;
+  private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
+  private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
+  private volatile @Nullable ActorRef<KeyedMessage> parent;
+
+  /**
+   * Creates an instance that holds no partitions.
+   *
+   * @param field the name of the record component that contains the key in each message
+   * @param leaseCheck returns whether this node currently holds the lease to run entities; must be
+   *     fast
+   * @param localStateOnly whether the entities' stored state is inaccessible to other nodes
+   */
+  public PartitionOwnership(
+      String field, KeyedSettings settings, BooleanSupplier leaseCheck, boolean localStateOnly) {
+    this.localStateOnly = localStateOnly;
+    this.field = field;
+    this.settings = settings;
+    this.leaseCheck = leaseCheck;
+  }
+
+  public String field() {
+    return field;
+  }
+
+  KeyedSettings settings() {
+    return settings;
+  }
+
+  public boolean holdsLease() {
+    return leaseCheck.getAsBoolean();
+  }
+
+  boolean holds(int partition) {
+    return held.containsKey(partition);
+  }
+
+  /**
+   * Returns whether this node holds the lease and partition 0. At most one node in the cluster
+   * holds that partition.
+   */
+  public boolean holdsFirstPartition() {
+    return holds(0) && holdsLease();
+  }
+
+  /** Returns a snapshot of the held partitions, for publication to other nodes. */
+  public HeldPartitions partitions() {
+    BitSet set = new BitSet(settings.partitions());
+    held.keySet().forEach(set::set);
+    return new HeldPartitions(field, settings.partitions(), set, localStateOnly);
+  }
+
+  /** Starts serving the keys of a partition on this node. */
+  public void hold(int partition) {
+    held.putIfAbsent(partition, new CompletableFuture<>());
+    stopExpecting(partition);
+  }
+
+  /**
+   * Announces that a partition is moving to this node. Calls for the partition are buffered until
+   * it arrives or the timeout elapses.
+   */
+  public void expect(int partition, Duration timeout) {
+    CompletableFuture<Done> arrival = new CompletableFuture<>();
+    if (expected.putIfAbsent(partition, arrival) == null) {
+      var unused =
+          arrival
+              .completeOnTimeout(Done.getInstance(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+              .thenRun(() -> expected.remove(partition, arrival));
+    }
+  }
+
+  /**
+   * Returns a future that completes when the given partition arrives on this node or the wait for
+   * it ends. Returns null if no move was announced with {@link #expect}.
+   */
+  @Nullable CompletableFuture<Done> expected(int partition) {
+    return expected.isEmpty() ? null : expected.get(partition);
+  }
+
+  private void stopExpecting(int partition) {
+    CompletableFuture<Done> arrival = expected.remove(partition);
+    if (arrival != null) {
+      arrival.complete(Done.getInstance());
+    }
+  }
+
+  /**
+   * Stops a partition's entities if they have not been used recently, while continuing to serve its
+   * keys. This shortens the subsequent {@link #release}, during which calls have to wait.
+   *
+   * @return a stage that completes when those entities have stopped, or after two seconds
+   */
+  public CompletionStage<Done> stopUnused(int partition) {
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    send(new KeyedActors.StopUnused(partition, stopped), stopped);
+    return stopped;
+  }
+
+  /**
+   * Stops accepting calls for a partition, and stops its entities once they have finished their
+   * calls.
+   *
+   * @param timeout the time after which entities are stopped even if they have unfinished calls
+   * @return a stage that completes when all entities of the partition have stopped
+   */
+  public CompletionStage<Done> release(int partition, Duration timeout) {
+    stopExpecting(partition);
+    CompletableFuture<Done> released = held.remove(partition);
+    if (released == null) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+    stop(new KeyedActors.Release(partition, timeout, released));
+    return released;
+  }
+
+  /**
+   * Stops all entities within the timeout. Called when this node has lost its lease, because other
+   * nodes may start the same entities once the timeout has elapsed. The partitions remain assigned
+   * to this node.
+   */
+  public void stopAllEntities(Duration timeout) {
+    held.keySet()
+        .forEach(
+            partition ->
+                stop(new KeyedActors.Release(partition, timeout, new CompletableFuture<>())));
+  }
+
+  /** Returns whether this node currently serves the given key. */
+  public boolean serves(String key) {
+    return holds(HeldPartitions.partitionOf(key, settings.partitions())) && holdsLease();
+  }
+
+  /**
+   * Stops the actor of a key and runs a task before this node starts another actor for the key.
+   * Calls for the key are buffered in the meantime.
+   */
+  public <T> CompletionStage<T> whileStopped(
+      String key, Executor executor, Supplier<CompletionStage<T>> task) {
+    CompletableFuture<Done> stopped = new CompletableFuture<>();
+    send(new KeyedActors.Suspend(key, stopped), stopped);
+    return stopped
+        .thenComposeAsync(done -> task.get(), executor)
+        .whenComplete((result, failure) -> send(new KeyedActors.Resume(key), stopped));
+  }
+
+  private void stop(KeyedActors.Release command) {
+    send(command, command.released());
+  }
+
+  private void send(KeyedMessage command, CompletableFuture<Done> done) {
+    ActorRef<KeyedMessage> current = parent;
+    if (current == null) {
+      done.complete(Done.getInstance());
+    } else {
+      current.tell(command);
+    }
+  }
+
+  void onParentStarted(ActorRef<KeyedMessage> actor) {
+    parent = actor;
+  }
+
+  /** Records that the parent actor has terminated, together with all entities. */
+  void onParentStopped() {
+    parent = null;
+  }
+}

@@ -1,0 +1,275 @@
+package io.actormesh.runtime.keyed.dedup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.host.actor.PendingReplies;
+import io.actormesh.runtime.host.instance.ReplyGuard;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import io.actormesh.runtime.state.IdempotencyStore.Status;
+import io.actormesh.runtime.state.IdempotencyStore.Write;
+import io.actormesh.throttle.Limiter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first call with an idempotency key, from its start until its reply is stored. The reply is
+ * held back until the call's events have committed and the reply has been stored, so a repeat gets
+ * any reply that a caller has seen. This class is thread-safe, and completes calls only outside its
+ * lock.
+ */
+final class FirstCall implements ReplyGuard {
+
+  private static final Refusal WRITE_FAILED =
+      Refusal.of(RefusalReason.STATE_FAILED, "the events of the call could not be stored");
+
+  private final Deduplication service;
+  private final EntityCalls entity;
+  private final KeyedRequest request;
+  private final List<KeyedRequest> repeats = new ArrayList<>(0);
+
+  /** Whether the behavior's current message, or a write that the journal has not taken, is ours. */
+  private boolean handling;
+
+  /** Whether the key is part of a write in flight. */
+  private boolean writing;
+
+  /** The entry that has committed with events, or null if there is none. */
+  private @Nullable KeyEntry committed;
+
+  /** The entry with the reply that the behavior will send after its write, or null. */
+  private @Nullable KeyEntry announced;
+
+  private @Nullable HeldReply reply;
+  private boolean storing;
+
+  /** Whether the behavior has handled the call without a write or a reply. */
+  private boolean deferred;
+
+  /** Whether the call's own message or write has failed, so that a repeat may run. */
+  private boolean failed;
+
+  /** Whether repeats no longer wait for this call, and must look up the key instead. */
+  private boolean forgotten;
+
+  FirstCall(Deduplication service, EntityCalls entity, KeyedRequest request) {
+    this.service = service;
+    this.entity = entity;
+    this.request = request;
+  }
+
+  KeyEntry entry() {
+    return request.entry();
+  }
+
+  /** Returns whether the loss of the reply would park a key, so that it commits with the events. */
+  boolean commitsReply() {
+    return request.call().delivery() != null;
+  }
+
+  /** Adds the reply to the pending write, if the behavior can compute it in advance. */
+  void announceReply(Behavior<?> writing) {
+    Object message =
+        commitsReply() ? PendingReplies.compute(writing, request.call().replyRef()) : null;
+    KeyEntry entry = message == null ? null : new HeldReply(service, request, message).entry();
+    synchronized (this) {
+      announced = entry;
+    }
+  }
+
+  boolean belongsTo(EntityCalls calls) {
+    return entity.equals(calls);
+  }
+
+  /** Attributes the next write to this call. Returns false if the call needs no further write. */
+  synchronized boolean beginHandling() {
+    handling =
+        reply == null && (committed == null || committed.status() == Status.POSSIBLY_APPLIED);
+    announced = null;
+    return handling;
+  }
+
+  synchronized boolean isHandling() {
+    return handling;
+  }
+
+  /** Records that the message caused no write. The reply of a failed behavior is discarded. */
+  void endHandling(boolean behaviorFailed) {
+    synchronized (this) {
+      if (handling && behaviorFailed) {
+        failed = true;
+        reply = null;
+      }
+      deferred |= handling && reply == null;
+      handling = false;
+    }
+    storeIfReady();
+  }
+
+  /** Returns the entry to commit with the actor's next write, if any. */
+  synchronized Optional<Write> takeWrite() {
+    Status status = handling ? Status.APPLIED : Status.POSSIBLY_APPLIED;
+    if (!handling && !isUnwritten()) {
+      return Optional.empty();
+    }
+    handling = false;
+    writing = true;
+    KeyEntry replied = reply == null ? announced : reply.entry();
+    KeyEntry entry =
+        status == Status.APPLIED && replied != null
+            ? replied
+            : request.entry().with(status, request.entry().reply());
+    return Optional.of(new Write(entry, request.retention(), success -> onWritten(entry, success)));
+  }
+
+  /** Returns whether the key is neither in the database nor on its way there. */
+  synchronized boolean isUnwritten() {
+    return committed == null && !writing && !storing;
+  }
+
+  private void onWritten(KeyEntry entry, boolean success) {
+    boolean discarded;
+    synchronized (this) {
+      writing = false;
+      discarded = !success && reply != null;
+      if (success) {
+        committed = entry;
+      } else {
+        failed |= entry.status() != Status.POSSIBLY_APPLIED;
+        reply = null;
+      }
+    }
+    if (discarded) {
+      request.call().fail(WRITE_FAILED, Limiter.Outcome.IGNORED);
+    }
+    storeIfReady();
+  }
+
+  @Override
+  public boolean onReply(Object message) {
+    // The reply is encoded immediately, because the actor may modify it after it has been sent.
+    HeldReply held = new HeldReply(service, request, message);
+    synchronized (this) {
+      if (reply != null) {
+        return reply.addDuplicate(message);
+      }
+      if (failed && !handling && isUnwritten()) {
+        return false;
+      }
+      reply = held;
+    }
+    storeIfReady();
+    return true;
+  }
+
+  private void storeIfReady() {
+    HeldReply held;
+    KeyEntry written;
+    synchronized (this) {
+      if (reply == null || handling || writing || storing) {
+        return;
+      }
+      storing = true;
+      held = reply;
+      written = committed;
+    }
+    held.storeAndSend(written, this::onStored);
+  }
+
+  /** Answers the repeats. {@code outcome} is null if the call has left no trace. */
+  private void onStored(@Nullable KeyEntry outcome) {
+    entity.remove(this);
+    for (KeyedRequest repeat : release()) {
+      if (outcome == null) {
+        repeat.failInUse("the first call with this idempotency key ended without a usable reply");
+      } else {
+        repeat.answerFrom(outcome);
+      }
+    }
+  }
+
+  @Override
+  public boolean onFailure(Refusal refusal) {
+    synchronized (this) {
+      if (storing) {
+        return !requireNonNull(reply).isSuperseded();
+      }
+      if (mayResume() && refusal.reason() != RefusalReason.UNHANDLED) {
+        return false;
+      }
+      failed = true;
+      reply = null;
+    }
+    release().forEach(repeat -> repeat.call().fail(refusal, Limiter.Outcome.IGNORED));
+    return false;
+  }
+
+  /**
+   * Returns whether the call can still take effect although its caller receives a failure. When
+   * another message has failed, a stash or a pending {@code pipeToSelf} can outlive the restart.
+   */
+  private synchronized boolean mayResume() {
+    return deferred && !failed && !handling && reply == null && committed == null;
+  }
+
+  /** Takes over a repeat. Returns false if the repeat has to look up the key instead. */
+  boolean join(KeyedRequest repeat) {
+    if (repeat.rejectIfDifferent(request.entry())) {
+      return true;
+    }
+    synchronized (this) {
+      if (forgotten) {
+        return false;
+      }
+      if (!isAbandoned()) {
+        repeats.removeIf(each -> each.call().isFinished());
+        return repeats.add(repeat);
+      }
+    }
+    repeat.failInUse(
+        "the service has not replied to the first call with this idempotency key, and may still"
+            + " process it");
+    return true;
+  }
+
+  /** Returns whether the call has failed or has long exceeded its deadline, and has no reply. */
+  synchronized boolean isAbandoned() {
+    return reply == null && (failed || request.call().isFinished());
+  }
+
+  /**
+   * Returns whether an abandoned call no longer needs to block repeats. A call that has only timed
+   * out may be in the behavior's stash, where it can still take effect.
+   */
+  synchronized boolean canForget(long nowNanos) {
+    return failed
+        || committed != null
+        || nowNanos - request.call().startedNanos() > request.retention().toNanos();
+  }
+
+  /** Stops blocking repeats, unless the reply is being stored. */
+  void forget() {
+    synchronized (this) {
+      if (storing) {
+        return;
+      }
+    }
+    release()
+        .forEach(
+            repeat ->
+                repeat.failInUse("the first call with this idempotency key ended without a reply"));
+  }
+
+  /** Removes this call from the calls in progress, and returns the repeats that wait for it. */
+  private synchronized List<KeyedRequest> release() {
+    forgotten = true;
+    service.inProgress().remove(request.entry().id(), this);
+    List<KeyedRequest> waiting = List.copyOf(repeats);
+    repeats.clear();
+    return waiting;
+  }
+}

@@ -1,0 +1,143 @@
+package io.actormesh.runtime.keyed.dedup;
+
+import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.replay.DeliveryTag;
+import io.actormesh.runtime.state.IdempotencyStore;
+import io.actormesh.runtime.state.IdempotencyStore.Found;
+import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import io.actormesh.runtime.state.IdempotencyStore.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The reply of a first call, which is sent after it has been stored. This class is thread-safe. */
+final class HeldReply {
+
+  private final Deduplication service;
+  private final KeyedRequest request;
+  private final Object message;
+
+  /** The entry with the encoded reply, or null if the reply cannot be encoded. */
+  private final @Nullable KeyEntry entry;
+
+  private @Nullable Object duplicate;
+  private boolean sent;
+  private volatile boolean superseded;
+
+  HeldReply(Deduplication service, KeyedRequest request, Object message) {
+    this.service = service;
+    this.request = request;
+    this.message = message;
+    this.entry = encode(service, request, message);
+  }
+
+  private static @Nullable KeyEntry encode(
+      Deduplication service, KeyedRequest request, Object message) {
+    try {
+      return request
+          .operation()
+          .withReply(request.entry(), message, request.call().maxReplyBytes());
+    } catch (RuntimeException | StackOverflowError e) {
+      request.operation().counters().recordUnstoredReply();
+      service.warn("encode a reply to a deduplicated call", e);
+      return null;
+    }
+  }
+
+  /**
+   * Keeps a second reply, so that it is reported after the first. Returns false if it is too late.
+   */
+  synchronized boolean addDuplicate(Object second) {
+    duplicate = second;
+    return !sent;
+  }
+
+  /** Returns whether the call gets the outcome of another execution instead of this reply. */
+  boolean isSuperseded() {
+    return superseded;
+  }
+
+  /**
+   * Stores the reply and completes the call. The caller gets the reply even if it cannot be stored.
+   *
+   * @param committed the entry that has committed with events, or null
+   * @param onStored receives the outcome for waiting repeats before the call completes, or null if
+   *     there is neither a reply nor an entry
+   */
+  void storeAndSend(@Nullable KeyEntry committed, Consumer<@Nullable KeyEntry> onStored) {
+    KeyEntry outcome = entry == null ? committed : entry;
+    var unused =
+        store(committed)
+            .whenComplete(
+                (other, failure) -> {
+                  if (failure != null) {
+                    request.operation().counters().recordUnstoredReply();
+                    service.warn("store a reply to a deduplicated call", failure);
+                  } else if (other.isPresent()) {
+                    superseded = true;
+                    onStored.accept(other.get());
+                    request.answerFrom(other.get());
+                    return;
+                  }
+                  onStored.accept(outcome);
+                  send();
+                });
+  }
+
+  /** Writes the entry. The result is the entry of another execution that has committed first. */
+  private CompletionStage<Optional<KeyEntry>> store(@Nullable KeyEntry committed) {
+    IdempotencyStore store = service.store();
+    if (entry != null && committed != null) {
+      return entry.equals(committed)
+          ? CompletableFuture.completedFuture(Optional.empty())
+          : store.update(entry).thenApply(updated -> Optional.empty());
+    }
+    if (entry == null || (entry.status() == Status.REJECTED && wouldParkForever())) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    DeliveryTag tag = request.call().delivery();
+    KeyEntry replied = tag == null ? entry : RecordedCall.of(tag, true).addTo(entry);
+    return store
+        .insert(replied, request.retention())
+        .thenCompose(
+            inserted ->
+                inserted
+                    ? CompletableFuture.completedFuture(List.<Found>of())
+                    : store.find(List.of(replied.id())))
+        .thenApply(
+            found ->
+                found.stream()
+                    .map(Found::entry)
+                    .filter(first -> first.owner() != replied.owner())
+                    .findAny());
+  }
+
+  /** Returns whether an earlier release delivers the event, which never discards a rejection. */
+  private boolean wouldParkForever() {
+    DeliveryTag tag = request.call().delivery();
+    return tag == null
+        ? IdempotencyKeys.isForDelivery(request.key())
+        : tag.attempt().failures() < 0;
+  }
+
+  /** Returns the entry with the encoded reply, or null if the reply cannot be encoded. */
+  @Nullable KeyEntry entry() {
+    return entry;
+  }
+
+  private void send() {
+    Object copy = entry == null ? null : request.operation().reply(entry);
+    request.call().complete(copy == null ? message : copy);
+    Object second;
+    synchronized (this) {
+      sent = true;
+      second = duplicate;
+    }
+    if (second != null) {
+      request.call().complete(second);
+    }
+  }
+}
