@@ -16,6 +16,13 @@
 
   <modules>
     <module>contract</module>
+    <module>codec</module>
+    <module>link</module>
+    <module>telemetry</module>
+    <module>policy</module>
+    <module>call</module>
+    <module>egress</module>
+    <module>durable</module>
     <module>core</module>
     <module>ingress</module>
     <module>dashboard</module>

@@ -15,8 +15,6 @@
 
   <properties>
     <automatic.module.name>io.actormesh.runtime.core</automatic.module.name>
-    <!-- Downstream modules wait for this module, so nothing else runs concurrently with its tests. -->
-    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -37,6 +35,36 @@
       <artifactId>actormesh-throttle</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-link</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-telemetry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-policy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-call</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-egress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-durable</artifactId>
+    </dependency>
+    <!-- The libraries of the modules above are repeated here. Maven selects the nearest version of a library, so a
+         greater depth would change the versions that applications resolve. -->
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_${scala.binary.version}</artifactId>
     </dependency>
@@ -47,12 +75,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-sharding_${scala.binary.version}</artifactId>
-    </dependency>
-    <!-- Only MeshSharding uses it, and the applications that need that class already have it. -->
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -181,22 +203,6 @@
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The testkit module depends on this module, so these tests cannot use it. -->
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-stream-testkit_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
