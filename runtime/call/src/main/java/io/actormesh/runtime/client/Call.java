@@ -16,6 +16,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.limit.LimitedCall;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.throttle.Work;
@@ -214,11 +215,14 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     return identity == null ? caller.hashCode() : identity.hashCode();
   }
 
-  /**
-   * Returns the hash that identifies an unauthenticated ingress client, or 0 for any other caller.
-   */
-  int client() {
-    return identity == null ? flow : 0;
+  /** Returns the optional values for an attempt that starts now. */
+  CallValues values() {
+    return CallValues.of(
+        identity == null ? flow : 0,
+        baggage,
+        entityKey,
+        idempotency == null ? null : idempotency.key(),
+        delivery == null ? null : delivery.scoped().tag());
   }
 
   @Override

@@ -9,7 +9,6 @@ import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
 import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.cluster.ServiceRoute;
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
@@ -22,6 +21,7 @@ import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.LoadReport;
@@ -30,7 +30,6 @@ import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RemoteFailure;
 import io.actormesh.runtime.link.StreamFailure;
-import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.stream.MeshSources;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamLifecycle;
@@ -65,6 +64,7 @@ public final class CallAttempt<C> extends OutboundCall {
   private final long startedNanos;
   private @Nullable ByteBuf payload;
   private @Nullable MeshSpan span;
+  private CallValues values = CallValues.NONE;
   private int number;
   private int requestBytes;
   private boolean unanswered;
@@ -94,6 +94,7 @@ public final class CallAttempt<C> extends OutboundCall {
     if (requestBytes < 0) {
       return false;
     }
+    values = call.values();
     number = call.earlierAttempts + call.history.countAttempt();
     if (call.span != null) {
       span = call.span.attempt(call.target, endpoint, number);
@@ -223,23 +224,8 @@ public final class CallAttempt<C> extends OutboundCall {
   }
 
   @Override
-  public int client() {
-    return call.client();
-  }
-
-  @Override
-  public @Nullable String entityKey() {
-    return call.entityKey;
-  }
-
-  @Override
-  public @Nullable String idempotencyKey() {
-    return call.idempotency == null ? null : call.idempotency.key();
-  }
-
-  @Override
-  public @Nullable DeliveryTag delivery() {
-    return call.delivery == null ? null : call.delivery.scoped().tag();
+  public CallValues values() {
+    return values;
   }
 
   @Override
@@ -253,11 +239,6 @@ public final class CallAttempt<C> extends OutboundCall {
                 route.endpoints().endpoints().stream().filter(other -> route.canReach(other, call)),
                 route.remoteEndpoints(call).stream())
             .anyMatch(Endpoint::selectable);
-  }
-
-  @Override
-  public Baggage baggage() {
-    return call.baggage;
   }
 
   @Override

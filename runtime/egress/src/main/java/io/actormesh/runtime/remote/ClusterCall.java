@@ -57,8 +57,8 @@ public record ClusterCall(
         call.attempt(),
         call.trace(),
         call.identity(),
-        call.client(),
-        call.baggage());
+        call.values().client(),
+        call.values().baggage());
   }
 
   /** Returns the request body for the message. Does not release the payload. */

@@ -1,19 +1,14 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
 import io.actormesh.runtime.link.frame.CallHeader;
-import io.actormesh.runtime.link.frame.DeliveryFrame;
-import io.actormesh.runtime.link.frame.EntityKeyFrame;
+import io.actormesh.runtime.link.frame.CallValueFrames;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameType;
-import io.actormesh.runtime.link.frame.IdempotencyKeyFrame;
 import io.actormesh.runtime.link.frame.ReassemblyBudget;
 import io.actormesh.runtime.link.frame.ReceivedDefinitions;
-import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +25,7 @@ final class CallIntake {
   private final LinkContext context;
   private final ReassemblyBudget budget;
   private final ReceivedDefinitions definitions = new ReceivedDefinitions();
-  private Baggage baggage = Baggage.EMPTY;
-  private int client;
-  private @Nullable String entityKey;
-  private @Nullable String idempotencyKey;
-  private @Nullable DeliveryTag delivery;
+  private final CallValueFrames values = new CallValueFrames();
   private long batchNanos;
   private boolean batchStarted;
 
@@ -47,62 +38,9 @@ final class CallIntake {
     definitions.define(body);
   }
 
-  /** Reads a BAGGAGE frame, which applies to the next call. */
-  void onBaggage(ByteBuf body) {
-    baggage = BaggageFrame.read(body);
-  }
-
-  /** Reads a CLIENT frame, which identifies the ingress client of the next call. */
-  void onClient(ByteBuf body) {
-    client = body.readInt();
-  }
-
-  /** Reads an ENTITY_KEY frame, which applies to the next call. */
-  void onEntityKey(ByteBuf body) {
-    entityKey = EntityKeyFrame.read(body);
-  }
-
-  /** Reads an IDEMPOTENCY_KEY frame, which applies to the next call. */
-  void onIdempotencyKey(ByteBuf body) {
-    idempotencyKey = IdempotencyKeyFrame.read(body);
-  }
-
-  /** Reads a DELIVERY frame, which applies to the next call. */
-  void onDelivery(ByteBuf body) {
-    delivery = DeliveryFrame.read(body);
-  }
-
-  // The pending client hash, baggage and keys are cleared for every call, even a rejected call, so
-  // that they never leak into the next call.
-
-  private int takeClient() {
-    int taken = client;
-    client = 0;
-    return taken;
-  }
-
-  private @Nullable String takeEntityKey() {
-    String taken = entityKey;
-    entityKey = null;
-    return taken;
-  }
-
-  private @Nullable String takeIdempotencyKey() {
-    String taken = idempotencyKey;
-    idempotencyKey = null;
-    return taken;
-  }
-
-  private @Nullable DeliveryTag takeDelivery() {
-    DeliveryTag taken = delivery;
-    delivery = null;
-    return taken;
-  }
-
-  private Baggage takeBaggage() {
-    Baggage taken = baggage;
-    baggage = Baggage.EMPTY;
-    return taken;
+  /** Reads a frame if it carries a value for the next call, and returns whether it does. */
+  boolean tryReadValue(int type, ByteBuf body) {
+    return values.tryRead(type, body);
   }
 
   @Nullable OperationKey operation(int number) {
@@ -137,11 +75,7 @@ final class CallIntake {
         priority,
         trace,
         identity,
-        takeClient(),
-        takeBaggage(),
-        takeEntityKey(),
-        takeIdempotencyKey(),
-        takeDelivery());
+        values.take());
   }
 
   /** Returns the arrival time of the current read batch. The clock is read only once per batch. */

@@ -5,18 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.SilenceDetector.Liveness;
-import io.actormesh.runtime.link.frame.BaggageFrame;
 import io.actormesh.runtime.link.frame.CallFrame;
+import io.actormesh.runtime.link.frame.CallValueFrames;
 import io.actormesh.runtime.link.frame.ChunkedWrites;
 import io.actormesh.runtime.link.frame.CloseReason;
-import io.actormesh.runtime.link.frame.DeliveryFrame;
-import io.actormesh.runtime.link.frame.EntityKeyFrame;
 import io.actormesh.runtime.link.frame.FrameFields;
 import io.actormesh.runtime.link.frame.FrameOutbox;
 import io.actormesh.runtime.link.frame.FrameType;
 import io.actormesh.runtime.link.frame.FrameWriter;
 import io.actormesh.runtime.link.frame.Hello;
-import io.actormesh.runtime.link.frame.IdempotencyKeyFrame;
 import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.actormesh.runtime.link.frame.SentDefinitions;
 import io.actormesh.runtime.link.frame.Welcome;
@@ -180,21 +177,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     long micros = Math.max(1, (call.deadlineNanos() - nowNanos) / 1000);
     ByteBuf out = outbox.nextFrameBuffer();
-    if (!call.baggage().isEmpty()) {
-      BaggageFrame.write(writer, out, call.baggage());
-    }
-    if (call.client() != 0) {
-      writer.client(out, call.client());
-    }
-    String entityKey = call.entityKey();
-    if (entityKey != null) {
-      EntityKeyFrame.write(writer, out, entityKey);
-    }
-    String idempotencyKey = call.idempotencyKey();
-    if (idempotencyKey != null) {
-      IdempotencyKeyFrame.write(writer, out, idempotencyKey);
-    }
-    DeliveryFrame.write(writer, out, call.delivery());
+    CallValueFrames.write(writer, out, call.values());
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);
     Flow.Publisher<ByteBuf> argument = call.argument();

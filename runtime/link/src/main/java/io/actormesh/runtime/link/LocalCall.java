@@ -1,9 +1,7 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -105,28 +103,8 @@ final class LocalCall extends InboundCall {
   }
 
   @Override
-  public int client() {
-    return call.client();
-  }
-
-  @Override
-  public @Nullable String entityKey() {
-    return call.entityKey();
-  }
-
-  @Override
-  public @Nullable String idempotencyKey() {
-    return call.idempotencyKey();
-  }
-
-  @Override
-  public @Nullable DeliveryTag delivery() {
-    return call.delivery();
-  }
-
-  @Override
-  public Baggage baggage() {
-    return call.baggage();
+  public CallValues values() {
+    return call.values();
   }
 
   @Override

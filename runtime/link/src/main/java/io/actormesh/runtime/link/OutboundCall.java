@@ -1,11 +1,9 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.stream.RejectedStream;
-import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.throttle.share.Claimant;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
@@ -71,12 +69,9 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** Returns the identity on whose behalf the call is made, or null if there is none. */
   public abstract @Nullable String identity();
 
-  /**
-   * Returns a hash that identifies the client if the call came through an ingress without
-   * authentication, or 0 otherwise.
-   */
-  public int client() {
-    return 0;
+  /** Returns the optional values of the call. */
+  public CallValues values() {
+    return CallValues.NONE;
   }
 
   /** Returns the estimated heap size of the local message, or 0 if it is unknown. */
@@ -85,32 +80,10 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   }
 
   /**
-   * Returns the entity key that the caller passed outside the message, or null if there is none.
-   */
-  public @Nullable String entityKey() {
-    return null;
-  }
-
-  /** Returns the idempotency key, or null if the call has none. */
-  public @Nullable String idempotencyKey() {
-    return null;
-  }
-
-  /** Returns the place of the call in the delivery of an event, or null if it has none. */
-  public @Nullable DeliveryTag delivery() {
-    return null;
-  }
-
-  /**
    * Returns whether the call can be retried on another endpoint even if this attempt has started.
    */
   protected boolean canFailOver() {
     return false;
-  }
-
-  /** Returns the baggage propagated with the call, which is empty by default. */
-  public Baggage baggage() {
-    return Baggage.EMPTY;
   }
 
   /**

@@ -20,7 +20,7 @@ final class RefusedCall extends OutboundCall {
   private final String caller;
   private final @Nullable TraceContext trace;
   private final @Nullable String identity;
-  private final int client;
+  private final CallValues values;
   private final int messageBytes;
 
   RefusedCall(OutboundCall call) {
@@ -32,7 +32,7 @@ final class RefusedCall extends OutboundCall {
     this.caller = call.caller();
     this.trace = call.trace();
     this.identity = call.identity();
-    this.client = call.client();
+    this.values = call.values();
     this.messageBytes = call.messageBytes();
   }
 
@@ -77,8 +77,8 @@ final class RefusedCall extends OutboundCall {
   }
 
   @Override
-  public int client() {
-    return client;
+  public CallValues values() {
+    return values;
   }
 
   @Override

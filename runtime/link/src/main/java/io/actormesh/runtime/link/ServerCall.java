@@ -1,13 +1,11 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.frame.CallHeader;
 import io.actormesh.runtime.link.frame.Reassembly;
 import io.actormesh.runtime.link.stream.RejectedStream;
 import io.actormesh.runtime.link.stream.StreamReader;
-import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.concurrent.Flow;
@@ -211,28 +209,8 @@ final class ServerCall extends InboundCall {
   }
 
   @Override
-  public int client() {
-    return header.client();
-  }
-
-  @Override
-  public @Nullable String entityKey() {
-    return header.entityKey();
-  }
-
-  @Override
-  public @Nullable String idempotencyKey() {
-    return header.idempotencyKey();
-  }
-
-  @Override
-  public @Nullable DeliveryTag delivery() {
-    return header.delivery();
-  }
-
-  @Override
-  public Baggage baggage() {
-    return header.baggage();
+  public CallValues values() {
+    return header.values();
   }
 
   @Override

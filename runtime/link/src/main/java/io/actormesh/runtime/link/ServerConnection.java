@@ -268,11 +268,6 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
     switch (type) {
       case FrameType.HELLO -> onHello(Hello.read(body));
       case FrameType.DEFINE -> intake.onDefine(body);
-      case FrameType.BAGGAGE -> intake.onBaggage(body);
-      case FrameType.CLIENT -> intake.onClient(body);
-      case FrameType.ENTITY_KEY -> intake.onEntityKey(body);
-      case FrameType.IDEMPOTENCY_KEY -> intake.onIdempotencyKey(body);
-      case FrameType.DELIVERY -> intake.onDelivery(body);
       case FrameType.CALL -> onCall(flags, body);
       case FrameType.CHUNK -> onChunk(flags, body);
       case FrameType.RECALL -> onRecall(body.readLong());
@@ -289,7 +284,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
       streams.onFrame(type, flags, body);
       return;
     }
-    if ((flags & FrameType.OPTIONAL) == 0) {
+    if (!intake.tryReadValue(type, body) && (flags & FrameType.OPTIONAL) == 0) {
       throw new LinkProtocolException(CloseReason.UNKNOWN_FRAME, "unknown frame type: " + type);
     }
     context.observer().onDropped(LinkObserver.Drop.UNKNOWN_FRAME);

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.link.stream.RejectedStream;
@@ -145,18 +144,8 @@ final class InMemoryCall extends InboundCall {
   }
 
   @Override
-  public int client() {
-    return call.client();
-  }
-
-  @Override
-  public @Nullable String entityKey() {
-    return call.entityKey();
-  }
-
-  @Override
-  public Baggage baggage() {
-    return call.baggage();
+  public CallValues values() {
+    return call.values();
   }
 
   @Override

@@ -75,7 +75,9 @@ abstract class LinkContract {
   void baggageAndClientDoNotLeakBetweenCalls() {
     serverHandler()
         .setBehavior(
-            call -> TestInboundHandler.reply(call, call.client() + call.baggage().toString()));
+            call ->
+                TestInboundHandler.reply(
+                    call, call.values().client() + call.values().baggage().toString()));
     awaitOutcome(
         send(TestCall.echo("x").with("X-Tenant", "Ärzte").with("x-canary", "").forClient(-7)),
         "reply -7{x-canary=, x-tenant=Ärzte}");
@@ -85,7 +87,8 @@ abstract class LinkContract {
 
   @Test
   void entityKeyAppliesOnlyToItsOwnCall() {
-    serverHandler().setBehavior(call -> TestInboundHandler.reply(call, "key " + call.entityKey()));
+    serverHandler()
+        .setBehavior(call -> TestInboundHandler.reply(call, "key " + call.values().entityKey()));
     awaitOutcome(send(TestCall.echo("x").forKey("Käse 😀")), "reply key Käse 😀");
     awaitOutcome(send(TestCall.echo("x")), "reply key null");
   }

@@ -189,23 +189,13 @@ public final class TestCall extends OutboundCall {
   }
 
   @Override
-  public int client() {
-    return client;
+  public CallValues values() {
+    return CallValues.of(client, baggage, entityKey, null, null);
   }
 
   @Override
   public @Nullable String identity() {
     return identity;
-  }
-
-  @Override
-  public @Nullable String entityKey() {
-    return entityKey;
-  }
-
-  @Override
-  public Baggage baggage() {
-    return baggage;
   }
 
   @Override

@@ -122,17 +122,17 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
    * Returns the entity key that the caller passed outside the message, or null if there is none.
    */
   public @Nullable String entityKey() {
-    return inbound.entityKey();
+    return inbound.values().entityKey();
   }
 
   /** Returns the idempotency key, or null if the call has none. */
   public @Nullable String idempotencyKey() {
-    return inbound.idempotencyKey();
+    return inbound.values().idempotencyKey();
   }
 
   /** Returns the place of the call in the delivery of an event, or null if it has none. */
   public @Nullable DeliveryTag delivery() {
-    return inbound.delivery();
+    return inbound.values().delivery();
   }
 
   /** Returns the maximum size of the encoded reply. */
@@ -165,7 +165,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     if (identity != null) {
       return identity.hashCode();
     }
-    int client = inbound.client();
+    int client = inbound.values().client();
     return client == 0 ? MeshCaller.fairQueueKey(inbound.caller()).hashCode() : client;
   }
 

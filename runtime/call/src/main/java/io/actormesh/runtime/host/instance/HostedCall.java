@@ -340,7 +340,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
 
   /** Handles a message sent to the reply reference. */
   public void reply(Object message) {
-    Refusal relayed = RelayedFailures.toRefusal(message, inbound.delivery() != null);
+    Refusal relayed = RelayedFailures.toRefusal(message, inbound.values().delivery() != null);
     if (relayed != null) {
       fail(relayed, Limiter.Outcome.IGNORED);
     } else if (guard == null || !guard.onReply(message)) {
@@ -440,7 +440,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
   /** Creates the context in which this call runs. Calls made on its behalf inherit the context. */
   CallContext newContext(String service, boolean keyed, long deadlineNanos) {
     // An entity's calls depend on its state, so a redelivery does not reproduce them.
-    DeliveryTag delivery = keyed ? null : inbound.delivery();
+    DeliveryTag delivery = keyed ? null : inbound.values().delivery();
     return new CallContext(
         service,
         binding.name(),
@@ -450,7 +450,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
         inbound.attempt(),
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
-        inbound.baggage(),
+        inbound.values().baggage(),
         delivery == null ? null : DeliveryScope.within(delivery));
   }
 

@@ -1,0 +1,38 @@
+package io.actormesh.runtime.link;
+
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.replay.DeliveryTag;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The optional values that travel with a call. Links pass them on as one object, so a new value
+ * changes none of the classes that represent a call.
+ *
+ * @param client a hash that identifies an ingress client without authentication, or 0
+ * @param entityKey the entity key that the caller passed outside the message
+ * @param delivery the place of the call in the delivery of an event
+ */
+public record CallValues(
+    int client,
+    Baggage baggage,
+    @Nullable String entityKey,
+    @Nullable String idempotencyKey,
+    @Nullable DeliveryTag delivery) {
+  public static final CallValues NONE = new CallValues(0, Baggage.EMPTY, null, null, null);
+
+  /** Returns the given values, without allocating if all are absent. */
+  public static CallValues of(
+      int client,
+      Baggage baggage,
+      @Nullable String entityKey,
+      @Nullable String idempotencyKey,
+      @Nullable DeliveryTag delivery) {
+    return client == 0
+            && baggage.isEmpty()
+            && entityKey == null
+            && idempotencyKey == null
+            && delivery == null
+        ? NONE
+        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery);
+  }
+}

@@ -1,0 +1,65 @@
+package io.actormesh.runtime.link.frame;
+
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.link.CallValues;
+import io.actormesh.runtime.replay.DeliveryTag;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the frames that precede a CALL frame, and collects them for the next call of a connection.
+ * Not thread-safe.
+ */
+public final class CallValueFrames {
+  private int client;
+  private Baggage baggage = Baggage.EMPTY;
+  private @Nullable String entityKey;
+  private @Nullable String idempotencyKey;
+  private @Nullable DeliveryTag delivery;
+
+  /** Writes one frame for each value that is present. */
+  public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
+    if (!values.baggage().isEmpty()) {
+      BaggageFrame.write(writer, out, values.baggage());
+    }
+    if (values.client() != 0) {
+      writer.client(out, values.client());
+    }
+    if (values.entityKey() != null) {
+      EntityKeyFrame.write(writer, out, values.entityKey());
+    }
+    if (values.idempotencyKey() != null) {
+      IdempotencyKeyFrame.write(writer, out, values.idempotencyKey());
+    }
+    DeliveryFrame.write(writer, out, values.delivery());
+  }
+
+  /** Reads a frame if it carries a value, and returns whether it does. */
+  public boolean tryRead(int type, ByteBuf body) {
+    switch (type) {
+      case FrameType.BAGGAGE -> baggage = BaggageFrame.read(body);
+      case FrameType.CLIENT -> client = body.readInt();
+      case FrameType.ENTITY_KEY -> entityKey = EntityKeyFrame.read(body);
+      case FrameType.IDEMPOTENCY_KEY -> idempotencyKey = IdempotencyKeyFrame.read(body);
+      case FrameType.DELIVERY -> delivery = DeliveryFrame.read(body);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Returns and clears the collected values. Must be called even for a rejected call, so that its
+   * values never leak into the next one.
+   */
+  public CallValues take() {
+    CallValues values = CallValues.of(client, baggage, entityKey, idempotencyKey, delivery);
+    client = 0;
+    baggage = Baggage.EMPTY;
+    entityKey = null;
+    idempotencyKey = null;
+    delivery = null;
+    return values;
+  }
+}
