@@ -2,7 +2,6 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,18 +35,15 @@ final class AdminGuard {
   private static final Logger AUDIT = LoggerFactory.getLogger("actormesh.audit");
   private static final Set<String> GUARDED_SEGMENTS = Set.of("mesh", ClusterHttpRoutes.PATH);
 
-  /**
-   * The views that every reader can use, but that can contain entity keys or exception messages.
-   */
-  private static final Set<String> VIEWS_WITH_DATA = Set.of("failures", "tap", "check");
-
   private static final AttributeKey<Boolean> SEES_DATA =
       AttributeKey.create("sees-data", Boolean.class);
 
   private final AdminAccess access;
+  private final AdminRoutes routes;
   private final Executor executor;
 
-  AdminGuard(AdminAccess access, Executor executor) {
+  AdminGuard(AdminAccess access, AdminRoutes routes, Executor executor) {
+    this.routes = routes;
     this.access = access;
     this.executor = executor;
   }
@@ -55,8 +51,7 @@ final class AdminGuard {
   /** Passes a request to {@code delegate} if it is authorized, and rejects it otherwise. */
   CompletionStage<HttpResponse> handle(
       HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> delegate) {
-    List<String> segments = AdminRoutes.segments(request);
-    if (segments.size() < 3 || !VIEWS_WITH_DATA.contains(segments.get(2))) {
+    if (routes.find(request).filter(AdminRoute::redacts).isEmpty()) {
       return authorize(request, delegate);
     }
     return CompletableFuture.supplyAsync(
@@ -149,29 +144,14 @@ final class AdminGuard {
         .orElse("unknown");
   }
 
-  /**
-   * Returns the role that a request requires. A dry run requires only read access. Entities hold
-   * application data, so even reading them requires the highest role.
-   */
-  private static AdminRole requiredRole(HttpRequest request) {
-    List<String> segments = AdminRoutes.segments(request);
-    if (segments.size() > 2
-        && segments.subList(0, 3).equals(List.of("mesh", "v1", EntityRoutes.SEGMENT))) {
-      return AdminRole.WRITE;
-    }
-    if (segments.size() > 2
-        && segments.subList(0, 3).equals(List.of("mesh", "v1", ConsumerRoutes.SEGMENT))) {
-      return ConsumerRoutes.requiredRole(segments.subList(2, segments.size()));
-    }
-    boolean readOnly =
-        request.method().equals(HttpMethods.GET)
-            || request.method().equals(HttpMethods.HEAD)
-            || PolicyRequests.isDryRun(request);
-    if (readOnly) {
+  /** Returns the role that a request requires. A dry run requires only read access. */
+  private AdminRole requiredRole(HttpRequest request) {
+    if (PolicyRequests.isDryRun(request)) {
       return AdminRole.READ;
     }
-    return request.getUri().path().startsWith("/mesh/v1/nodes/")
-        ? AdminRole.OPERATE
-        : AdminRole.WRITE;
+    return routes
+        .find(request)
+        .map(AdminRoute::role)
+        .orElse(request.method().equals(HttpMethods.GET) ? AdminRole.READ : AdminRole.WRITE);
   }
 }

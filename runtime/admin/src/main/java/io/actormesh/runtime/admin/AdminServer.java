@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.ConnectionContext;
@@ -134,7 +135,7 @@ public final class AdminServer {
     ExecutionContextExecutor executor = HttpThreads.ADMIN.executor(system);
     Readiness readiness = new Readiness(sources.health(), system.scheduler(), executor);
     AdminRoutes adminRoutes = routes(sources, readiness, executor);
-    AdminGuard guard = new AdminGuard(sources.access(), executor);
+    AdminGuard guard = new AdminGuard(sources.access(), adminRoutes, executor);
     Routes routes = request -> guard.handle(request, adminRoutes::handle);
     MountedHandlers handlers = new MountedHandlers();
     handlers.add(DashboardPages.SEGMENT, new DashboardPages());
@@ -211,22 +212,19 @@ public final class AdminServer {
             sources.history(),
             sources.consumers(),
             executor);
-    ChangeRoutes changes =
-        new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor);
-    PolicyRoutes policies = new PolicyRoutes(sources.mesh(), sources.policies(), executor);
-    TapRoute tap = new TapRoute(sources.calls());
-    EntityRoutes entities = new EntityRoutes(sources.mesh(), sources.entities(), executor);
     return new AdminRoutes(
-        readiness,
-        sources.exporter(),
-        mesh,
-        changes,
-        entities,
-        new ConsumerRoutes(sources.consumers(), sources.mesh()::now, executor),
-        policies,
-        tap,
-        sources.cluster(),
-        executor);
+        Stream.of(
+                new ProbeRoutes(readiness, sources.exporter(), executor).routes(),
+                mesh.routes(),
+                new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor)
+                    .routes(),
+                new EntityRoutes(sources.mesh(), sources.entities(), executor).routes(),
+                new ConsumerRoutes(sources.consumers(), sources.mesh()::now, executor).routes(),
+                new TapRoute(sources.calls()).routes(),
+                new PolicyRoutes(sources.mesh(), sources.policies(), executor).routes())
+            .flatMap(List::stream)
+            .toList(),
+        sources.cluster());
   }
 
   private static CompletionStage<HttpResponse> handle(

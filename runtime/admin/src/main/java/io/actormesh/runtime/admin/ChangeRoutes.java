@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
+import java.util.function.BiFunction;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
+import org.apache.pekko.http.javadsl.model.Uri;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +20,6 @@ final class ChangeRoutes {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeRoutes.class);
 
-  private static final String DRAIN = "drain";
   private static final String WEIGHT = "weight";
 
   private final MeshView mesh;
@@ -35,34 +34,28 @@ final class ChangeRoutes {
     this.executor = executor;
   }
 
-  /** Returns whether this class handles the given path segments, which follow {@code /mesh/v1/}. */
-  static boolean matches(List<String> segments) {
-    return segments.size() == 3
-        && segments.get(0).equals("nodes")
-        && (segments.get(2).equals(DRAIN) || segments.get(2).equals(WEIGHT));
+  List<AdminRoute> routes() {
+    return List.of(
+        route("drain", (node, uri) -> drain(node, uri.path())),
+        route(WEIGHT, (node, uri) -> setWeight(node, uri.query(), uri.path())));
   }
 
-  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
-    String path = request.getUri().path();
-    if (!request.method().equals(HttpMethods.POST)) {
-      return CompletableFuture.completedStage(JsonResponses.methodNotAllowed("POST", path));
-    }
-    return change(request, segments, path);
-  }
-
-  private CompletionStage<HttpResponse> change(
-      HttpRequest request, List<String> segments, String path) {
-    String name = segments.get(1);
-    List<NodeView> matchingNodes =
-        mesh.nodes().stream()
-            .filter(node -> node.name().equals(name) || node.address().equals(name))
-            .toList();
-    if (matchingNodes.size() != 1) {
-      return CompletableFuture.completedStage(unknownOrAmbiguousNode(name, matchingNodes, path));
-    }
-    return segments.get(2).equals(DRAIN)
-        ? drain(matchingNodes.get(0), path)
-        : setWeight(matchingNodes.get(0), request.getUri().query(), path);
+  private AdminRoute route(
+      String action, BiFunction<NodeView, Uri, CompletionStage<HttpResponse>> change) {
+    return AdminRoute.of(
+        "POST",
+        "/mesh/v1/nodes/{name}/" + action,
+        AdminRole.OPERATE,
+        (request, name) -> {
+          List<NodeView> matching =
+              mesh.nodes().stream()
+                  .filter(node -> node.name().equals(name) || node.address().equals(name))
+                  .toList();
+          return matching.size() == 1
+              ? change.apply(matching.get(0), request.getUri())
+              : CompletableFuture.completedStage(
+                  unknownOrAmbiguousNode(name, matching, request.getUri().path()));
+        });
   }
 
   private CompletionStage<HttpResponse> setWeight(NodeView node, Query query, String path) {

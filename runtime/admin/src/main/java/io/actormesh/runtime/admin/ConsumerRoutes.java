@@ -11,11 +11,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -23,8 +21,6 @@ import org.apache.pekko.http.javadsl.model.Query;
 
 /** The routes under {@code /mesh/v1/consumers}. */
 final class ConsumerRoutes {
-
-  static final String SEGMENT = "consumers";
 
   /** A route with its method, its required role and the query parameters that it accepts. */
   private enum Route {
@@ -49,16 +45,19 @@ final class ConsumerRoutes {
       this.parameters = parameters;
     }
 
+    String path() {
+      return "/mesh/v1/consumers"
+          + switch (this) {
+            case LIST -> "";
+            case DETAILS -> "/{name}";
+            default -> "/{name}/" + name().toLowerCase(Locale.ROOT);
+          };
+    }
+
     List<String> parameters() {
       return parameters.isEmpty() ? List.of() : List.of(parameters.split(" "));
     }
   }
-
-  private static final Map<String, Route> ACTIONS =
-      Stream.of(Route.values())
-          .filter(route -> route.method.equals("POST"))
-          .collect(
-              Collectors.toMap(route -> route.name().toLowerCase(Locale.ROOT), route -> route));
 
   private final ConsumerAdmin consumers;
   private final InstantSource clock;
@@ -70,47 +69,37 @@ final class ConsumerRoutes {
     this.executor = executor;
   }
 
-  /** Returns the role that a request requires, given the segments after {@code /mesh/v1/}. */
-  static AdminRole requiredRole(List<String> segments) {
-    return route(segments).map(route -> route.role).orElse(AdminRole.READ);
+  List<AdminRoute> routes() {
+    return Stream.of(Route.values())
+        .map(
+            route ->
+                AdminRoute.of(
+                    route.method,
+                    route.path(),
+                    route.role,
+                    (request, name) -> handle(route, request, name)))
+        .toList();
   }
 
-  private static Optional<Route> route(List<String> segments) {
-    return switch (segments.size()) {
-      case 1 -> Optional.of(Route.LIST);
-      case 2 -> Optional.of(Route.DETAILS);
-      case 3 -> Optional.ofNullable(ACTIONS.get(segments.get(2)));
-      default -> Optional.empty();
-    };
-  }
-
-  /** Handles a request, given the path segments that follow {@code /mesh/v1/}. */
-  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
+  private CompletionStage<HttpResponse> handle(Route route, HttpRequest request, String name) {
     String path = request.getUri().path();
-    Route route = route(segments).orElse(null);
-    if (route == null) {
-      return CompletableFuture.completedStage(AdminRoutes.notFound(path));
-    }
-    if (!request.method().value().equals(route.method)) {
-      return CompletableFuture.completedStage(JsonResponses.methodNotAllowed(route.method, path));
-    }
     return CompletableFuture.completedStage(request)
         .thenApply(unused -> QueryParameters.of(request, route.parameters()))
         .thenCompose(
             query ->
                 consumers
                     .list()
-                    .thenComposeAsync(all -> perform(route, segments, query, all, path), executor))
+                    .thenComposeAsync(all -> perform(route, name, query, all, path), executor))
         .exceptionally(failure -> JsonResponses.stateProblem(failure, path));
   }
 
   private CompletionStage<HttpResponse> perform(
-      Route route, List<String> segments, Query query, Listing listing, String path) {
+      Route route, String name, Query query, Listing listing, String path) {
     Instant now = clock.instant();
     if (route == Route.LIST) {
       return CompletableFuture.completedStage(ok(ConsumerJson.list(listing, now)));
     }
-    String name = segments.get(1);
+
     Registered consumer =
         listing.consumers().stream()
             .filter(each -> each.status().name().equals(name))

@@ -21,28 +21,6 @@ import org.apache.pekko.http.javadsl.model.Query;
  */
 final class EntityRoutes {
 
-  static final String SEGMENT = "entities";
-
-  /** The HTTP method of a route and the query parameters that the route accepts. */
-  private record Route(String method, List<String> parameters) {}
-
-  private static final Map<String, Route> ROUTES =
-      Map.of(
-          "keys",
-          new Route("GET", List.of("after", "limit")),
-          "events",
-          new Route("GET", List.of("key", "from", "limit")),
-          "reminders",
-          new Route("GET", List.of("key", "limit")),
-          "passivate",
-          new Route("POST", List.of("key")),
-          "erase",
-          new Route("POST", List.of("key")),
-          "release-keys",
-          new Route("POST", List.of("key")),
-          "cancel-reminder",
-          new Route("POST", List.of("key", "reminder")));
-
   private final MeshView mesh;
   private final Function<String, Entities> entities;
   private final Executor executor;
@@ -53,27 +31,36 @@ final class EntityRoutes {
     this.executor = executor;
   }
 
-  /** Handles a request, given the path segments that follow {@code /mesh/v1/}. */
-  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
+  List<AdminRoute> routes() {
+    return List.of(
+        route("GET", "keys", "after", "limit"),
+        route("GET", "events", "key", "from", "limit"),
+        route("GET", "reminders", "key", "limit"),
+        route("POST", "passivate", "key"),
+        route("POST", "erase", "key"),
+        route("POST", "release-keys", "key"),
+        route("POST", "cancel-reminder", "key", "reminder"));
+  }
+
+  private AdminRoute route(String method, String action, String... parameters) {
+    // Entities hold application data, so even reading them requires the highest role.
+    return AdminRoute.of(
+        method,
+        "/mesh/v1/entities/{name}/" + action,
+        AdminRole.WRITE,
+        (request, service) -> handle(request, service, action, List.of(parameters)));
+  }
+
+  private CompletionStage<HttpResponse> handle(
+      HttpRequest request, String service, String action, List<String> parameters) {
     String path = request.getUri().path();
-    Route route = segments.size() == 3 ? ROUTES.get(segments.get(2)) : null;
-    if (route == null) {
-      return CompletableFuture.completedStage(AdminRoutes.notFound(path));
-    }
-    if (!request.method().value().equals(route.method())) {
-      return CompletableFuture.completedStage(JsonResponses.methodNotAllowed(route.method(), path));
-    }
-    String service = segments.get(1);
     if (mesh.service(service).isEmpty()) {
       return CompletableFuture.completedStage(MeshRoutes.unknownService(mesh, service, path));
     }
     return CompletableFuture.completedStage(request)
         .thenCompose(
             unused ->
-                perform(
-                    entities.apply(service),
-                    segments.get(2),
-                    QueryParameters.of(request, route.parameters())))
+                perform(entities.apply(service), action, QueryParameters.of(request, parameters)))
         .handleAsync(
             (body, failure) ->
                 failure == null

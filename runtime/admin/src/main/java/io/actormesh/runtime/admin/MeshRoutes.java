@@ -1,5 +1,7 @@
 package io.actormesh.runtime.admin;
 
+import static io.actormesh.runtime.admin.AdminRoute.view;
+
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.SchemaOperations;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
@@ -15,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -49,40 +52,44 @@ final class MeshRoutes {
     this.executor = executor;
   }
 
-  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
-    String path = request.getUri().path();
-    String name = segments.size() == 2 ? segments.get(1) : "";
-    return switch (segments.get(0) + "/" + segments.size()) {
-      case "nodes/1" ->
-          withStats(request, (scope, stats) -> ok(NodesPage.of(mesh.nodes(), scope, stats)));
-      case "services/1" -> renderAsync(() -> ok(Map.of("services", mesh.services())));
-      case "services/2" -> service(request, name);
-      case "services/3" ->
-          switch (segments.get(2)) {
-            case "explain" -> renderAsync(() -> explain(request, segments.get(1)));
-            case "keys" -> keys(request, segments.get(1));
-            case "mirrored" -> mirrored(segments.get(1), path);
-            default -> CompletableFuture.completedStage(AdminRoutes.notFound(path));
-          };
-      case "graph/1" -> withStats(request, (scope, stats) -> ok(GraphPage.of(mesh, scope, stats)));
-      case "openapi.json/1" -> renderAsync(() -> ok(AdminApi.document()));
-      case "top/1" -> withStats(request, (scope, stats) -> ok(TopPage.of(scope, stats)));
-      case "check/1" ->
-          meshCheck
-              .run()
-              .thenApplyAsync(
-                  result -> ok(AdminGuard.seesData(request) ? result : result.withoutData()),
-                  executor);
-      case "traffic/1" ->
-          withStats(request, (scope, stats) -> ok(TrafficPage.of(mesh, scope, stats)));
-      case "timeline/1" -> renderAsync(() -> ok(Map.of("events", history.timeline())));
-      case "failures/1" ->
-          history
-              .failures()
-              .thenApplyAsync(
-                  page -> ok(AdminGuard.seesData(request) ? page : page.withoutData()), executor);
-      default -> CompletableFuture.completedStage(AdminRoutes.notFound(path));
-    };
+  List<AdminRoute> routes() {
+    return List.of(
+        document("/mesh/v1/openapi.json", AdminApi::document),
+        statistics("/mesh/v1/nodes", (scope, stats) -> NodesPage.of(mesh.nodes(), scope, stats)),
+        document("/mesh/v1/services", () -> Map.of("services", mesh.services())),
+        view("/mesh/v1/services/{name}", this::service),
+        view(
+            "/mesh/v1/services/{name}/explain",
+            (request, name) -> renderAsync(() -> explain(request, name))),
+        view("/mesh/v1/services/{name}/keys", this::keys),
+        view(
+            "/mesh/v1/services/{name}/mirrored",
+            (request, name) -> mirrored(name, request.getUri().path())),
+        statistics("/mesh/v1/graph", (scope, stats) -> GraphPage.of(mesh, scope, stats)),
+        statistics("/mesh/v1/top", TopPage::of),
+        redacted("/mesh/v1/check", meshCheck::run, result -> result.withoutData()),
+        statistics("/mesh/v1/traffic", (scope, stats) -> TrafficPage.of(mesh, scope, stats)),
+        document("/mesh/v1/timeline", () -> Map.of("events", history.timeline())),
+        redacted("/mesh/v1/failures", history::failures, RecentFailuresPage::withoutData));
+  }
+
+  private AdminRoute document(String path, Supplier<Object> body) {
+    return view(path, (request, name) -> renderAsync(() -> ok(body.get())));
+  }
+
+  private AdminRoute statistics(String path, BiFunction<StatsScope, MeshStats, Object> body) {
+    return view(path, (request, name) -> withStats(request, body.andThen(MeshRoutes::ok)));
+  }
+
+  private <T> AdminRoute redacted(
+      String path, Supplier<CompletionStage<T>> body, UnaryOperator<T> withoutData) {
+    return AdminRoute.redactedView(
+        path,
+        (request, name) ->
+            body.get()
+                .thenApplyAsync(
+                    page -> ok(AdminGuard.seesData(request) ? page : withoutData.apply(page)),
+                    executor));
   }
 
   private HttpResponse explain(HttpRequest request, String name) {

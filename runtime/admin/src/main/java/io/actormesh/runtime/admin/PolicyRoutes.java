@@ -1,5 +1,7 @@
 package io.actormesh.runtime.admin;
 
+import static io.actormesh.runtime.admin.AdminRoute.view;
+
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyRevision;
@@ -32,18 +34,18 @@ final class PolicyRoutes {
     this.executor = executor;
   }
 
-  CompletionStage<HttpResponse> handle(HttpRequest request, List<String> segments) {
-    String method = request.method().value();
-    String name = segments.size() > 1 ? segments.get(1) : "";
-    String path = request.getUri().path();
-    return switch (method + " " + segments.size() + (segments.size() == 3 ? segments.get(2) : "")) {
-      case "GET 1" -> renderAsync(this::list);
-      case "GET 2" -> renderAsync(() -> show(name, path));
-      case "GET 3history" -> renderAsync(() -> history(name, path));
-      case "PUT 2", "PATCH 2", "DELETE 2" -> write(request, name);
-      case "POST 3rollback" -> rollBack(request, name);
-      default -> CompletableFuture.completedStage(unmatched(segments, path));
-    };
+  List<AdminRoute> routes() {
+    String policy = "/mesh/v1/policies/{name}";
+    return List.of(
+        view("/mesh/v1/policies", (request, name) -> renderAsync(this::list)),
+        view(policy, (request, name) -> renderAsync(() -> show(name, request.getUri().path()))),
+        AdminRoute.of("PUT", policy, AdminRole.WRITE, this::write),
+        AdminRoute.of("PATCH", policy, AdminRole.WRITE, this::write),
+        AdminRoute.of("DELETE", policy, AdminRole.WRITE, this::write),
+        view(
+            policy + "/history",
+            (request, name) -> renderAsync(() -> history(name, request.getUri().path()))),
+        AdminRoute.of("POST", policy + "/rollback", AdminRole.WRITE, this::rollBack));
   }
 
   private HttpResponse list() {
@@ -180,13 +182,5 @@ final class PolicyRoutes {
 
   private CompletionStage<HttpResponse> renderAsync(Supplier<HttpResponse> renderer) {
     return CompletableFuture.supplyAsync(renderer, executor);
-  }
-
-  private static HttpResponse unmatched(List<String> segments, String path) {
-    return switch (segments.size()) {
-      case 1 -> JsonResponses.methodNotAllowed("GET", path);
-      case 2 -> JsonResponses.methodNotAllowed("GET, PUT, PATCH, DELETE", path);
-      default -> AdminRoutes.notFound(path);
-    };
   }
 }

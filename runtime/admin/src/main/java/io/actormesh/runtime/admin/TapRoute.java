@@ -6,7 +6,9 @@ import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.tap.TapBatch;
 import io.actormesh.runtime.tap.TapFilter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -35,6 +37,12 @@ final class TapRoute {
 
   TapRoute(LiveCallFeed calls) {
     this.calls = calls;
+  }
+
+  List<AdminRoute> routes() {
+    return List.of(
+        AdminRoute.redactedView(
+            "/mesh/v1/tap", (request, name) -> CompletableFuture.completedStage(handle(request))));
   }
 
   HttpResponse handle(HttpRequest request) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -11,8 +12,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -41,7 +44,17 @@ class AdminGuardTest {
         "ann write a123456789abcdef\ngrafana read g123456789abcdef\nops operate o123456789abcdef";
     Path file = Files.writeString(folder.resolve("tokens"), tokens);
     AdminAccess access = AdminAccess.of(Optional.empty(), Optional.of(file), false, true);
-    guard = new AdminGuard(access, Runnable::run);
+    FakeMesh mesh = new FakeMesh();
+    List<AdminRoute> routes =
+        Stream.of(
+                new EntityRoutes(mesh, service -> fail("not called"), Runnable::run).routes(),
+                new ConsumerRoutes(new FakeConsumers(Map.of()), mesh::now, Runnable::run).routes(),
+                new PolicyRoutes(mesh, new NoPolicies(), Runnable::run).routes())
+            .flatMap(List::stream)
+            .toList();
+    guard =
+        new AdminGuard(
+            access, new AdminRoutes(routes, request -> fail("not called")), Runnable::run);
     auditLog.start();
     AUDIT.addAppender(auditLog);
   }

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -51,11 +51,12 @@ class ConsumerRoutesTest {
     HttpRequest request =
         HttpRequest.create("/mesh/v1/consumers" + target)
             .withMethod(HttpMethods.lookup(method).orElseThrow());
-    List<String> segments = AdminRoutes.segments(request);
-    HttpResponse response =
+    ConsumerRoutes consumers =
         new ConsumerRoutes(
-                new FakeConsumers(missing), () -> Instant.ofEpochSecond(5), Runnable::run)
-            .handle(request, segments.subList(2, segments.size()))
+            new FakeConsumers(missing), () -> Instant.ofEpochSecond(5), Runnable::run);
+    HttpResponse response =
+        new AdminRoutes(consumers.routes(), cluster -> fail("unexpected cluster request"))
+            .handle(request)
             .toCompletableFuture()
             .join();
     return response.status().intValue()
