@@ -1,9 +1,9 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.failure.StageFailures;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
@@ -72,10 +72,7 @@ final class PooledStatements {
                 promise.complete(
                     failure == null
                         ? new Success<>(value)
-                        : new Failure<>(
-                            failure instanceof CompletionException
-                                ? failure.getCause()
-                                : failure)));
+                        : new Failure<>(StageFailures.unwrap(failure))));
     return promise.future();
   }
 }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.StageFailures;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -53,10 +53,7 @@ final class JsonResponses {
    * IllegalArgumentException}, and otherwise 503.
    */
   static HttpResponse stateProblem(Throwable failure, String path) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     String detail = cause.getMessage() + ".";
     return cause instanceof IllegalArgumentException
         ? problem(FailureCode.BAD_REQUEST, 400, detail, path)

@@ -2,12 +2,12 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.CompressedBodies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -89,7 +89,7 @@ final class PolicyRequests {
 
   /** Returns the error response for a request whose body could not be read. */
   static HttpResponse bodyReadError(HttpRequest request, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     String path = request.getUri().path();
     if (cause instanceof EntityStreamSizeException) {
       return tooLarge(new TooLargeException(), path);

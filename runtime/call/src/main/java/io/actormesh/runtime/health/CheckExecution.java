@@ -1,8 +1,8 @@
 package io.actormesh.runtime.health;
 
+import io.actormesh.runtime.failure.StageFailures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -53,10 +53,7 @@ final class CheckExecution {
   }
 
   private static HealthResult failed(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     return HealthResult.failed("the check failed with an exception: " + cause);
   }
 }

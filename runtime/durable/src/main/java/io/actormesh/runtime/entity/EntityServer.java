@@ -6,10 +6,10 @@ import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.failure.StageFailures;
 import java.net.URLEncoder;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -104,10 +104,7 @@ public final class EntityServer {
   }
 
   private static Reply failure(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     Status status = cause instanceof IllegalArgumentException ? Status.INVALID : Status.FAILED;
     return Reply.failure(
         status, cause.getMessage() == null ? cause.toString() : cause.getMessage());

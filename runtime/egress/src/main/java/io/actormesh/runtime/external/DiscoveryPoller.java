@@ -3,11 +3,11 @@ package io.actormesh.runtime.external;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.runtime.failure.StageFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -153,10 +153,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
   }
 
   private static String describe(Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = StageFailures.unwrap(thrown);
     String text =
         cause instanceof MembershipException
             ? String.valueOf(cause.getMessage())

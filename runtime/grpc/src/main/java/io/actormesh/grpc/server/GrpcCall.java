@@ -1,6 +1,7 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.IngressContext;
@@ -185,7 +186,7 @@ final class GrpcCall extends CallScope {
     if (pending != null) {
       pending.cancel(false);
     }
-    Throwable cause = Problems.withStarted(Problems.unwrap(failure), called);
+    Throwable cause = Problems.withStarted(StageFailures.unwrap(failure), called);
     if (cause instanceof GrpcStatusException raw) {
       finish(raw.status(), GrpcResponses.trailers(raw.status(), String.valueOf(raw.getMessage())));
     } else if (replies == null) {

@@ -2,11 +2,11 @@ package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcFramingException;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +48,7 @@ final class Problems {
    * because its message must not be exposed to clients.
    */
   static Throwable ofReplyStream(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = StageFailures.unwrap(failure);
     if (cause instanceof MeshFailure
         || cause instanceof InvalidRequestException
         || cause instanceof GrpcStatusException) {
@@ -71,13 +71,5 @@ final class Problems {
       return new InvalidRequestException(called ? problem.afterCall() : problem.beforeCall());
     }
     return failure;
-  }
-
-  static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause;
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.auth.Authenticator;
@@ -433,8 +434,6 @@ public final class Ingress {
             + settings.listener().port()
             + ". The port may already be in use. Set MESH_HTTP_PORT or actormesh.ingress.port to"
             + " another port, or to 0 for an ephemeral port",
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure);
+        StageFailures.unwrap(failure));
   }
 }

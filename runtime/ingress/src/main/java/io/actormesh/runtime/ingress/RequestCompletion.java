@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -209,10 +209,7 @@ public final class RequestCompletion {
    * the last message of a stream.
    */
   public ProblemDetails problem(RequestExchange exchange, @Nullable Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = StageFailures.unwrap(failure);
     ProblemDetails problem = toProblem(exchange, cause);
     if (exchange.route != null) {
       if (problem.code() == FailureCode.REJECTED) {

@@ -7,11 +7,11 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.failure.Overloaded;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class RelayedFailures {
     if (!(reply instanceof StatusReply<?> status) || !status.isError()) {
       return null;
     }
-    Throwable error = unwrap(status.getError());
+    Throwable error = StageFailures.unwrap(status.getError());
     StatusError chosen = StatusError.of(error);
     if (chosen != null) {
       return chosen.status().isServerError() ? outage(chosen) : null;
@@ -71,12 +71,5 @@ public final class RelayedFailures {
 
   private static Refusal outage(StatusError error) {
     return new Refusal(RefusalReason.FAILED, StatusError.textOf(error), 0, true);
-  }
-
-  /** Removes the wrapper that a dependent stage adds to an exception. */
-  static Throwable unwrap(Throwable error) {
-    return error instanceof CompletionException && error.getCause() != null
-        ? error.getCause()
-        : error;
   }
 }

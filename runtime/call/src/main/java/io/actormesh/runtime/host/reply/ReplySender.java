@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.host.instance.HostedStream;
 import io.actormesh.runtime.host.instance.InstanceStreams;
@@ -180,7 +181,7 @@ public final class ReplySender {
 
   /** Returns the text that the caller receives for a {@code StatusReply.error}. */
   public static String errorText(Throwable error) {
-    return StatusError.textOf(RelayedFailures.unwrap(error));
+    return StatusError.textOf(StageFailures.unwrap(error));
   }
 
   private static @Nullable Class<?> rawClass(Type type) {

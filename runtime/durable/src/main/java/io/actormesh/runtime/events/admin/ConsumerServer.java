@@ -5,9 +5,9 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Reply;
 import io.actormesh.runtime.events.admin.ConsumerRequest.Status;
+import io.actormesh.runtime.failure.StageFailures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -101,10 +101,7 @@ public final class ConsumerServer {
   }
 
   private static Reply failure(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     Status status = cause instanceof IllegalArgumentException ? Status.INVALID : Status.FAILED;
     return Reply.failure(
         status, cause.getMessage() == null ? cause.toString() : cause.getMessage());

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.CompletionException;
+import io.actormesh.runtime.failure.StageFailures;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,12 +45,12 @@ final class FailureLog {
         consumer,
         printable(action),
         earlier,
-        unwrap(failure));
+        StageFailures.unwrap(failure));
   }
 
   /** Returns a description of a failure that every database can store. */
   static String describe(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = StageFailures.unwrap(failure);
     String text;
     try {
       text = String.valueOf(cause.toString());
@@ -66,10 +66,5 @@ final class FailureLog {
         .limit(MAX_DESCRIPTION_LENGTH)
         .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
     return line.toString();
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? unwrap(cause) : failure;
   }
 }

@@ -4,8 +4,8 @@ import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.failure.Started;
-import java.util.concurrent.CompletionException;
 
 /** Describes the failures of calls to a topic's service in terms of the topic. */
 public final class TopicFailures {
@@ -42,7 +42,7 @@ public final class TopicFailures {
 
   /** Unwraps a failure, and adds the likely cause if the topic could not be found. */
   public static Throwable explain(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = StageFailures.unwrap(failure);
     if (!(cause instanceof MeshFailure mesh) || mesh.started() != Started.NO) {
       return cause;
     }
@@ -58,13 +58,8 @@ public final class TopicFailures {
 
   /** Returns a one-line description of a failure. */
   public static String describe(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = StageFailures.unwrap(failure);
     return cause instanceof MeshFailure ? String.valueOf(cause.getMessage()) : cause.toString();
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private static MeshFailure replace(MeshFailure failure, FailureCode code, String message) {

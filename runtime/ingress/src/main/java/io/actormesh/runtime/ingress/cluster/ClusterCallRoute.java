@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.cluster;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.auth.AccessRules;
@@ -13,7 +14,6 @@ import io.actormesh.runtime.remote.ClusterProtocol;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -81,7 +81,7 @@ final class ClusterCallRoute implements AttachedRoute {
 
   /** Returns the problem details, with headers for the parts of a failure that they omit. */
   private static HttpResponse fail(AttachedRequest request, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     if (cause instanceof MeshFailure mesh) {
       mesh.retryAfter()
           .ifPresent(

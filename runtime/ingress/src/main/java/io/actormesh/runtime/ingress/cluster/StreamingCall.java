@@ -4,6 +4,7 @@ import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -23,7 +24,6 @@ import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
@@ -141,7 +141,7 @@ final class StreamingCall extends ServingChannel {
       return;
     }
     outcome = end;
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     ProblemDetails problem = request.failStream(failure);
     HttpEntity.Strict document = (HttpEntity.Strict) Responses.problem(problem, "none").entity();
     Duration retryAfter = Duration.ZERO;

@@ -11,6 +11,7 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.node.Hosting;
 import io.actormesh.runtime.node.NodeClients;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -167,10 +167,7 @@ public final class NodeConsumers implements Consumers {
   }
 
   private Void onInvalid(LocalConsumer consumer, Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     String heading = "Failed to start the consumer '" + consumer.settings().name() + "'.";
     LOG.error("{} {}", heading, cause.getMessage());
     consumers.remove(consumer.settings().name(), consumer);

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node.events;
 
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.node.NodePlan;
 import io.actormesh.runtime.node.StartException;
 import io.actormesh.runtime.node.keyed.NodePersistence;
@@ -10,7 +11,6 @@ import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.view.LocalViews;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
@@ -80,7 +80,7 @@ public final class NodeViews {
   }
 
   private static Done failStart(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = StageFailures.unwrap(failure);
     throw new StartException(
         "Failed to prepare the views.",
         List.of(String.valueOf(cause == null ? null : cause.getMessage())),

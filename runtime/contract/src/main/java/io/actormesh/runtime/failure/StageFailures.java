@@ -1,0 +1,20 @@
+package io.actormesh.runtime.failure;
+
+import java.util.concurrent.CompletionException;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Unwraps the failures of completion stages.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class StageFailures {
+  private StageFailures() {}
+
+  /** Returns a failure without the wrappers that dependent stages have added. */
+  public static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? unwrap(cause) : failure;
+  }
+}
