@@ -35,6 +35,11 @@
       <artifactId>actormesh-grpc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-state</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- An optional dependency of the core module that API signatures refer to. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>

@@ -10,6 +10,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PekkoAliases;
+import io.actormesh.runtime.config.PekkoAssumptions;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.config.VersionCheck;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.Version;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +105,8 @@ public record NodePlan(
     NodeSettings settings = loaded.settings();
     Config application = loaded.config();
     OptionalModule.check(settings, findings);
+    PekkoAssumptions.check(Version.current(), NodePlan.class.getClassLoader())
+        .ifPresent(findings::add);
     findings.addAll(PekkoOverrides.checkTls(settings, application));
     ConfiguredPolicies policies = ConfiguredPolicies.load(rawConfig, findings);
     if (!settings.node().faults()) {
