@@ -14,7 +14,8 @@ public final class StageFailures {
 
   /** Returns a failure without the wrappers that dependent stages have added. */
   public static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? unwrap(cause) : failure;
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? unwrap(failure.getCause())
+        : failure;
   }
 }

@@ -209,7 +209,7 @@ public final class RequestCompletion {
    * the last message of a stream.
    */
   public ProblemDetails problem(RequestExchange exchange, @Nullable Throwable failure) {
-    Throwable cause = StageFailures.unwrap(failure);
+    Throwable cause = failure == null ? null : StageFailures.unwrap(failure);
     ProblemDetails problem = toProblem(exchange, cause);
     if (exchange.route != null) {
       if (problem.code() == FailureCode.REJECTED) {
