@@ -42,10 +42,18 @@ class SettingSpellingsTest {
   /** Values for the keys whose default is empty or {@code auto}. */
   private static final Map<String, Duration> WITHOUT_DEFAULT =
       Map.of(
-          "actormesh.warm-up", Duration.ZERO,
-          "actormesh.ingress.request-timeout", Duration.ofSeconds(40),
-          "actormesh.cluster.split-brain.stable-after", Duration.ofSeconds(7),
-          "actormesh.cluster.failure-detector.acceptable-pause", Duration.ofSeconds(5));
+          "actormesh.warm-up",
+          Duration.ZERO,
+          "actormesh.ingress.request-timeout",
+          Duration.ofSeconds(40),
+          "actormesh.ingress.stream.write-timeout",
+          Duration.ofSeconds(30),
+          "actormesh.link.dead-after",
+          Duration.ofSeconds(2),
+          "actormesh.cluster.split-brain.stable-after",
+          Duration.ofSeconds(7),
+          "actormesh.cluster.failure-detector.acceptable-pause",
+          Duration.ofSeconds(5));
 
   private static final Map<String, Long> NANOS =
       Map.of(
