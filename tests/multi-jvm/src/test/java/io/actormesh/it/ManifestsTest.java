@@ -116,7 +116,7 @@ class ManifestsTest {
     PolicyRule rule = role.getRules().get(0);
     assertThat(role.getRules()).hasSize(2);
     assertThat(role.getRules().get(1).getResources()).containsExactly("endpointslices");
-    assertThat(role.getRules().get(1).getVerbs()).containsExactly("list");
+    assertThat(role.getRules().get(1).getVerbs()).containsExactly("list", "watch");
     assertThat(rule.getResources()).containsExactly("pods");
     assertThat(rule.getVerbs()).containsExactlyInAnyOrder("get", "watch", "list");
   }
