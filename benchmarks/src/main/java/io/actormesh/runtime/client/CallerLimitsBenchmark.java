@@ -3,8 +3,6 @@ package io.actormesh.runtime.client;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.client.limit.CallerLimits;
-import io.actormesh.runtime.client.quota.CallerQuotas;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.link.OperationKey;

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.actormesh.runtime.client.mirror.MirroredCalls;
+import io.actormesh.runtime.client.layer.MirroredCalls;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -7,8 +7,6 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.client.diagnostics.CallSpan;
-import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;

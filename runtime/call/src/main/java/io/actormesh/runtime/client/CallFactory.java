@@ -3,7 +3,6 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.client.layer.CallPath;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ServiceContract;

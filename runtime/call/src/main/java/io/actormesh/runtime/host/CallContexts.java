@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;

@@ -6,16 +6,25 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.host.actor.CallInterceptor;
 import io.actormesh.runtime.host.actor.ServiceSpawner;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
+import io.actormesh.runtime.host.instance.HostEnvironment;
+import io.actormesh.runtime.host.instance.HostStreams;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceChange;
 import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.instance.ServiceContext;
+import io.actormesh.runtime.host.instance.ServiceLifecycle;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.host.service.HostedServiceStatus;
+import io.actormesh.runtime.host.service.OperationRoute;
+import io.actormesh.runtime.host.service.OperationRouteCache;
+import io.actormesh.runtime.host.service.ServedService;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.InboundHandler;
 import io.actormesh.runtime.link.LoadReport;
@@ -239,7 +248,8 @@ public final class Host implements InboundHandler, AutoCloseable {
     ServedService<C> served = new ServedService<>(contract, context, instances);
     if (services.putIfAbsent(contract.name(), served) != null) {
       return CompletableFuture.failedStage(
-          new HostException("Service " + contract.name() + " is already hosted on this node"));
+          new HostException(
+              "Service " + contract.name() + " is already hosted on this node", null));
     }
     invalidateRoutes();
     return start(served, behaviorFactory);
@@ -267,7 +277,13 @@ public final class Host implements InboundHandler, AutoCloseable {
                 context
                     .lifecycle()
                     .whenStopped()
-                    .thenCompose(stopped -> CompletableFuture.failedStage(failure)));
+                    .thenCompose(
+                        stopped -> CompletableFuture.failedStage(toHostException(failure))));
+  }
+
+  private static HostException toHostException(Throwable failure) {
+    Throwable reason = StageFailures.unwrap(failure);
+    return new HostException(String.valueOf(reason.getMessage()), reason.getCause());
   }
 
   private void onServiceStopped(ServedService<?> served) {

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.host.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.Probe.Command;
 import io.actormesh.runtime.host.Probe.Note;
 import io.actormesh.runtime.host.Probe.Say;
 import io.actormesh.runtime.host.Probe.Tick;
 import io.actormesh.runtime.host.instance.InstanceChange;
+import io.actormesh.runtime.host.service.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.actor.ReplyRefs;
 import io.actormesh.runtime.host.instance.Instance;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.keyed.dedup.EntityCalls;
 import io.actormesh.runtime.keyed.dedup.IncomingCall;

@@ -16,7 +16,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.host.Host;
-import io.actormesh.runtime.host.HostStreams;
+import io.actormesh.runtime.host.instance.HostStreams;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.LinkEnvironment;
 import io.actormesh.runtime.link.LinkPeer;

@@ -9,7 +9,7 @@ import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.client.evidence.EvidenceExchange;
 import io.actormesh.runtime.client.quota.QuotaExchange;
 import io.actormesh.runtime.config.NodeSettings.Profile;
-import io.actormesh.runtime.host.HostedServiceStatus;
+import io.actormesh.runtime.host.service.HostedServiceStatus;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.node.events.NodeTopics;
 import io.actormesh.runtime.telemetry.MetricSource;

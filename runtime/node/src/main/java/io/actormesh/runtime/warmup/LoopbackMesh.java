@@ -17,7 +17,7 @@ import io.actormesh.router.resilience.OutlierDetector;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.host.Host;
-import io.actormesh.runtime.host.HostStreams;
+import io.actormesh.runtime.host.instance.HostStreams;
 import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedSettings;
 import io.actormesh.runtime.keyed.PartitionOwnership;

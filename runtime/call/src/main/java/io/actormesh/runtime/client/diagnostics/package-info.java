@@ -1,4 +1,4 @@
-/** Statistics, spans, taps and recent failures of outbound calls. */
+/** The statistics and recent failures of outbound calls. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.client.diagnostics;

@@ -2,9 +2,10 @@ package io.actormesh.runtime.client.layer;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.client.layer.CallLayer.NextLayer;
+import io.actormesh.runtime.client.CallLayer;
+import io.actormesh.runtime.client.CallLayer.NextLayer;
+import io.actormesh.runtime.client.ExternalThrottle;
 import io.actormesh.runtime.client.limit.CallerBytes;
-import io.actormesh.runtime.client.limit.ExternalThrottle;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.LimitReached;
@@ -14,11 +15,11 @@ import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 
 /** The layer that rejects a call locally if it exceeds a caller-side limit. */
-final class AdmissionLayer implements CallLayer {
+public final class AdmissionLayer implements CallLayer {
 
   private final Ticker ticker;
 
-  AdmissionLayer(Ticker ticker) {
+  public AdmissionLayer(Ticker ticker) {
     this.ticker = ticker;
   }
 

@@ -4,6 +4,7 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
+import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.NoEndpointFailure;
 import io.actormesh.runtime.codec.CodecException;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 /**
  * The innermost layer, which picks an endpoint and sends the call over the link to that endpoint.
  */
-final class AttemptLayer implements CallLayer {
+public final class AttemptLayer implements CallLayer {
 
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
@@ -31,7 +32,7 @@ final class AttemptLayer implements CallLayer {
    *
    * @param waitForEndpoint whether a call may wait if no endpoint is available
    */
-  AttemptLayer(
+  public AttemptLayer(
       Ticker ticker,
       Function<Endpoint, Link> links,
       ByteBufAllocator buffers,

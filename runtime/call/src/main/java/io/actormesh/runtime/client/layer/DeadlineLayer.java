@@ -2,17 +2,18 @@ package io.actormesh.runtime.client.layer;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 
 /** The layer that fails a call if its deadline expires before it is sent. */
-final class DeadlineLayer implements CallLayer {
+public final class DeadlineLayer implements CallLayer {
 
   private final Ticker ticker;
 
-  DeadlineLayer(Ticker ticker) {
+  public DeadlineLayer(Ticker ticker) {
     this.ticker = ticker;
   }
 

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
+import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -19,7 +20,7 @@ import java.util.random.RandomGenerator;
  * The layer that retries failed attempts if doing so is safe. Retries prefer other endpoints and
  * are limited by the service's retry budget.
  */
-final class FailoverLayer implements CallLayer {
+public final class FailoverLayer implements CallLayer {
 
   private static final Set<FailureCode> OVERLOAD_CODES =
       EnumSet.of(FailureCode.OVERLOADED, FailureCode.QUEUE_FULL);
@@ -31,7 +32,8 @@ final class FailoverLayer implements CallLayer {
   private volatile NextLayer nextLayer = call -> {};
   private volatile boolean closed;
 
-  FailoverLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
+  public FailoverLayer(
+      Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
     this.ticker = ticker;
     this.random = random;
     this.timer = timer;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.client.layer;
 import io.actormesh.router.traffic.FaultRule;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import java.time.Duration;
@@ -15,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * The layer that injects the faults configured in the policy's {@code faults} setting or requested
  * by a header. It is omitted if fault injection is disabled.
  */
-final class FaultLayer implements CallLayer {
+public final class FaultLayer implements CallLayer {
 
   private final Ticker ticker;
   private final RandomGenerator random;
   private final BiConsumer<Duration, Runnable> timer;
 
-  FaultLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
+  public FaultLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
     this.ticker = ticker;
     this.random = random;
     this.timer = timer;

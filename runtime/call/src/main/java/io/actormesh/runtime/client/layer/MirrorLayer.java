@@ -2,7 +2,7 @@ package io.actormesh.runtime.client.layer;
 
 import io.actormesh.router.traffic.MirrorRule;
 import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.client.mirror.MirroredCalls;
+import io.actormesh.runtime.client.CallLayer;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The layer that selects successful calls for mirroring. It only observes completed calls and never
  * modifies them.
  */
-final class MirrorLayer implements CallLayer {
+public final class MirrorLayer implements CallLayer {
 
   private final RandomGenerator random;
   private final MirroredCalls mirroredCalls;
 
-  MirrorLayer(RandomGenerator random, MirroredCalls mirroredCalls) {
+  public MirrorLayer(RandomGenerator random, MirroredCalls mirroredCalls) {
     this.random = random;
     this.mirroredCalls = mirroredCalls;
   }

@@ -3,8 +3,8 @@ package io.actormesh.runtime.client.layer;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.client.Outcome;
-import io.actormesh.runtime.client.diagnostics.CallTapPublisher;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
 import io.actormesh.runtime.failure.FailureCode;
@@ -21,14 +21,14 @@ import io.actormesh.runtime.telemetry.EdgeStats;
  * <p>Per-endpoint statistics are updated by each attempt. This layer updates them only for calls
  * that fail without any attempt.
  */
-final class ObservationLayer implements CallLayer {
+public final class ObservationLayer implements CallLayer {
 
   private final Ticker ticker;
   private final OverloadPropagation overloadPropagation;
   private final RecentFailures failures;
   private final CallTapPublisher tapPublisher;
 
-  ObservationLayer(
+  public ObservationLayer(
       Ticker ticker,
       OverloadPropagation overloadPropagation,
       RecentFailures failures,

@@ -9,8 +9,9 @@ import static io.actormesh.runtime.tracing.SpanAttributes.SERVICE;
 import static io.actormesh.runtime.tracing.SpanAttributes.STARTED;
 
 import io.actormesh.runtime.client.Call;
+import io.actormesh.runtime.client.CallLayer;
+import io.actormesh.runtime.client.CallSpan;
 import io.actormesh.runtime.client.Outcome;
-import io.actormesh.runtime.client.diagnostics.CallSpan;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.tracing.MeshSpan;
@@ -26,7 +27,7 @@ public final class TracingLayer implements CallLayer {
 
   private final Tracing tracing;
 
-  TracingLayer(Tracing tracing) {
+  public TracingLayer(Tracing tracing) {
     this.tracing = tracing;
   }
 

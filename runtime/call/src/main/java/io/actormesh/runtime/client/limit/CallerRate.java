@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A per-caller rate limit for one service. This class is thread-safe. */
-final class CallerRate {
+public final class CallerRate {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -31,7 +31,7 @@ final class CallerRate {
    * @param perSecond supplies the permits per second, or 0 for no limit
    * @param burstSize supplies the burst size, or 0 for one second's worth of permits
    */
-  CallerRate(String name, LongSupplier perSecond, LongSupplier burstSize, long nowNanos) {
+  public CallerRate(String name, LongSupplier perSecond, LongSupplier burstSize, long nowNanos) {
     this.name = name;
     this.perSecond = perSecond;
     this.burstSize = burstSize;
@@ -39,7 +39,7 @@ final class CallerRate {
   }
 
   /** Returns the limiter, or null if the limit is disabled. */
-  @Nullable PerCallerRateLimiter current() {
+  public @Nullable PerCallerRateLimiter current() {
     if (perSecond.getAsLong() == 0) {
       return null;
     }

@@ -15,7 +15,7 @@ import io.actormesh.throttle.Work;
  */
 public record RemainingQuota(long quota, long windowSeconds, long remaining, long resetSeconds) {
 
-  static RemainingQuota of(PerCallerRateLimiter rates, int flow, long nowNanos) {
+  public static RemainingQuota of(PerCallerRateLimiter rates, int flow, long nowNanos) {
     Rate rate = rates.rate();
     long remaining = rates.remaining(new Caller(flow), nowNanos);
     long window = secondsToReplenish(rate, rate.burst());

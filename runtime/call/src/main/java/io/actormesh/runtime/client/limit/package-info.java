@@ -1,4 +1,4 @@
-/** The rate, concurrency and byte limits that a node applies to its outbound calls. */
+/** The per-caller rate and byte limits that a node applies to its outbound calls. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.client.limit;

@@ -1,7 +1,4 @@
-/**
- * Traffic mirroring, which sends a copy of a call to other endpoints and records how the replies
- * differ.
- */
+/** The statistics of traffic mirroring, and the comparison of the replies. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.client.mirror;

@@ -1,7 +1,4 @@
-/**
- * The enforcement of cluster-wide quotas on outbound calls, and the exchange of quota messages
- * between nodes.
- */
+/** The exchange of quota messages between nodes. */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.client.quota;

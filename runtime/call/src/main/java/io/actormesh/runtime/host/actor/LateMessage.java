@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import org.apache.pekko.actor.DeadLetter;
 import org.jspecify.annotations.Nullable;
 

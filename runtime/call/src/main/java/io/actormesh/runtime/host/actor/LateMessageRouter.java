@@ -1,9 +1,9 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.KeyedMessage;
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
+import io.actormesh.runtime.host.instance.ServiceContext;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.host.actor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.temporal.TemporalAccessor;

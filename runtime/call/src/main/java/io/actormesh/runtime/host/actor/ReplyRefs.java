@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;

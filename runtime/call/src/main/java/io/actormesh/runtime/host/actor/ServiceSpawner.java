@@ -1,12 +1,12 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.HostEnvironment;
-import io.actormesh.runtime.host.ServedService;
-import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.actor.ServiceSupervisor.Command;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
+import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
+import io.actormesh.runtime.host.instance.ServiceContext;
+import io.actormesh.runtime.host.service.ServedService;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

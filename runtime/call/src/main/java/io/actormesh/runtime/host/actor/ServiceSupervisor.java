@@ -1,11 +1,10 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.HostException;
-import io.actormesh.runtime.host.ServedService;
-import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.instance.ServiceContext;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.host.service.ServedService;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
@@ -163,7 +162,7 @@ final class ServiceSupervisor<C> {
 
   private Behavior<Command> onStopped(Terminated stop) {
     Refusal refusal = Refusal.of(RefusalReason.STOPPED, "the instance stopped before it replied");
-    return onTerminated(stop, refusal, new HostException("The actor stopped itself"));
+    return onTerminated(stop, refusal, new IllegalStateException("The actor stopped itself"));
   }
 
   private Behavior<Command> onTerminated(Terminated signal, Refusal refusal, Throwable cause) {

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 
 /**
  * Fails a call when Pekko reports its message as unhandled. For {@code Effect().unhandled()} and

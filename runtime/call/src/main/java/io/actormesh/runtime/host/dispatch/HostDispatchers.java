@@ -1,7 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.host.HostException;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.netty.channel.EventLoop;
@@ -151,7 +150,7 @@ public final class HostDispatchers implements AutoCloseable {
 
   private String loopDispatcher(String service) {
     if (monitoredLoops.isEmpty()) {
-      throw new HostException(
+      throw new IllegalStateException(
           "Service " + service + " has execution = event-loop, but this node has no event loops");
     }
     LoopExecutor executor = new LoopExecutor(service, monitoredLoops, pool);

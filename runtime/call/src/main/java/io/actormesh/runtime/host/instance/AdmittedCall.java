@@ -2,7 +2,6 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.OverloadPropagation;
-import io.actormesh.runtime.host.OperationBinding;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.replay.DeliveryTag;

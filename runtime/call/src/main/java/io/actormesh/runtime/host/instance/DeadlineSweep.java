@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;

@@ -3,11 +3,8 @@ package io.actormesh.runtime.host.instance;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.host.OperationBinding;
-import io.actormesh.runtime.host.reply.RelayedFailures;
-import io.actormesh.runtime.host.reply.ReplyRef;
-import io.actormesh.runtime.host.reply.ReplySender.SendResult;
-import io.actormesh.runtime.host.reply.StreamReplies;
+import io.actormesh.runtime.host.instance.ReplySender.SendResult;
+import io.actormesh.runtime.host.refusal.RelayedFailures;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;

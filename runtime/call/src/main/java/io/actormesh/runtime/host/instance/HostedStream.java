@@ -1,7 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.host.HostStreams;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import io.actormesh.runtime.stream.StreamLifecycle;

@@ -1,14 +1,11 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.host.HostedServiceStatus.InstanceStatus;
-import io.actormesh.runtime.host.HostedServiceStatus.Lifecycle;
-import io.actormesh.runtime.host.OperationBinding;
-import io.actormesh.runtime.host.ServiceContext;
-import io.actormesh.runtime.host.actor.ExceptionLog;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.host.service.HostedServiceStatus.InstanceStatus;
+import io.actormesh.runtime.host.service.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;

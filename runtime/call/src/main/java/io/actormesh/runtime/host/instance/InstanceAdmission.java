@@ -1,8 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.host.ServiceContext;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.host.ServiceContext;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;

@@ -1,9 +1,8 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.host.dispatch.PoolSubmissions;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.host.ServiceContext;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.queue.AdmissionQueue;

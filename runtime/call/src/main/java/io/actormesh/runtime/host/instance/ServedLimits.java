@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.access.AccessGate;
-import io.actormesh.runtime.host.reply.RefusalMessages;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.limit.CallLimiter;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.InboundCall;

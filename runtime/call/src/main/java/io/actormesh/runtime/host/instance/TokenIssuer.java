@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.host.ServiceContext;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.DeferredWakeUps;
 import io.actormesh.runtime.policy.ExecutionModel;

@@ -1,4 +1,7 @@
-/** The instances of hosted services, with their admission control, call queues and deadlines. */
+/**
+ * The instances of hosted services, with their admission control, call queues, deadlines and
+ * replies.
+ */
 @ApiStatus.Internal
 @NullMarked
 package io.actormesh.runtime.host.instance;

@@ -10,7 +10,7 @@ import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.reply.ReplySender;
+import io.actormesh.runtime.host.instance.ReplySender;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;

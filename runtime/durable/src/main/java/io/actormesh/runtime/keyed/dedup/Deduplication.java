@@ -6,7 +6,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.reply.StoreFailures;
+import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.telemetry.IdempotencyStats;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.keyed.dedup;
 
 import io.actormesh.runtime.host.actor.ActorPhase;
-import io.actormesh.runtime.host.reply.ReplyRef;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;

@@ -1,0 +1,118 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.router.Endpoint;
+import io.actormesh.router.EndpointSet;
+import io.actormesh.runtime.client.WaitingCalls.Waiter;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.LimitReached;
+import io.actormesh.runtime.failure.Started;
+import java.time.Duration;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule for calls to a singleton or keyed service whose target is moving to another node or
+ * being replaced. The target is expected to become available again, so calls wait until their
+ * deadline.
+ */
+final class RelocationWait implements EndpointWaitRule {
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  /**
+   * The delay after which a call is resent to an endpoint that rejected it, even if the endpoints
+   * have not changed since. If an instance was replaced and the registry update arrived before the
+   * rejection, no further update would trigger the resend.
+   */
+  private static final long RESEND_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final IntSupplier maxCalls;
+
+  /**
+   * Creates the rule.
+   *
+   * @param maxCalls supplies the maximum number of waiting calls
+   */
+  RelocationWait(IntSupplier maxCalls) {
+    this.maxCalls = maxCalls;
+  }
+
+  @Override
+  public boolean shouldWait(Call<?> call, EndpointSet endpoints) {
+    return mayBeMoving(call.history.lastFailure());
+  }
+
+  /**
+   * Returns whether the target may be moving. This is the case if no attempt has failed yet, or if
+   * the last failure is one that a move can cause.
+   */
+  private static boolean mayBeMoving(@Nullable AttemptFailure last) {
+    return last == null
+        || switch (last.code()) {
+          case DRAINING, NO_ROUTE, ENDPOINT_LOST -> true;
+          default -> false;
+        };
+  }
+
+  @Override
+  public int maxWaitingCalls() {
+    return maxCalls.getAsInt();
+  }
+
+  @Override
+  public boolean canResume(Waiter waiter, EndpointSet endpoints, long now) {
+    for (Endpoint endpoint : endpoints.endpoints()) {
+      boolean tried = waiter.call().tried(endpoint);
+      boolean mayResend =
+          endpoints.version() != waiter.version()
+              || now - waiter.sinceNanos() >= RESEND_DELAY_NANOS;
+      if (!waiter.call().target.route().canReach(endpoint, waiter.call())) {
+        continue;
+      }
+      if (endpoint.selectable() ? !tried || mayResend : !tried && endpoint.lastResort()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void resume(Call<?> call) {
+    call.history.clearTried();
+  }
+
+  @Override
+  public void fail(Call<?> call, EndpointSet endpoints, FailureReason reason) {
+    if (reason == FailureReason.QUEUE_FULL) {
+      int limit = maxWaitingCalls();
+      String message =
+          "The limit of "
+              + limit
+              + " calls waiting for a relocating entity or singleton has been reached"
+              + " (throttle.moving-calls)"
+              + call.target.waiting().reportRejection()
+              + ".";
+      call.fail(
+          FailureCode.MOVING_LIMIT,
+          Started.NO,
+          message,
+          RETRY_AFTER,
+          new LimitReached("throttle.moving-calls", limit, false));
+    } else {
+      call.fail(FailureCode.MOVING, Started.NO, describeMove(endpoints), RETRY_AFTER);
+    }
+  }
+
+  /** Returns a failure message that lists the unavailable endpoints with their reasons. */
+  private static String describeMove(EndpointSet endpoints) {
+    StringBuilder text = new StringBuilder("The target is moving to another node.");
+    for (Endpoint endpoint : endpoints.endpoints()) {
+      if (endpoint.exclusion().isEmpty()) {
+        continue;
+      }
+      text.append(' ').append(endpoint.label()).append(": ").append(endpoint.exclusion());
+      text.append('.');
+    }
+    return text.toString();
+  }
+}

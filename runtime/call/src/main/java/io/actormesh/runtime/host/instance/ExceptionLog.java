@@ -1,0 +1,62 @@
+package io.actormesh.runtime.host.instance;
+
+import io.actormesh.runtime.call.Ticker;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the exceptions of one service. Clients can provoke them at any rate, so each kind is logged
+ * at most once in 10 seconds. A kind is an exception class and the line that threw it. Thread-safe.
+ */
+public final class ExceptionLog {
+  private static final Logger LOG = LoggerFactory.getLogger(ExceptionLog.class);
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final int MAX_KINDS = 64;
+
+  private static final class Kind {
+    long loggedNanos;
+    long omitted;
+  }
+
+  private final Map<String, Kind> kinds = new HashMap<>();
+  private final Ticker ticker;
+
+  public ExceptionLog(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  /** Logs an exception with its stack trace, unless one of its kind was logged recently. */
+  public void log(String message, Throwable cause) {
+    StackTraceElement[] stack = cause.getStackTrace();
+    long omitted = tryLog(cause.getClass().getName() + (stack.length == 0 ? "" : stack[0]));
+    if (omitted == 0) {
+      LOG.error("{}.", message, cause);
+    } else if (omitted > 0) {
+      LOG.error("{}. {} similar exceptions were not logged.", message, omitted, cause);
+    }
+  }
+
+  /** Returns whether the service has had no exception. */
+  public synchronized boolean isEmpty() {
+    return kinds.isEmpty();
+  }
+
+  /** Returns the number of omitted exceptions of a kind, or -1 if this one is omitted too. */
+  synchronized long tryLog(String name) {
+    long now = ticker.nowNanos();
+    String key = kinds.size() < MAX_KINDS || kinds.containsKey(name) ? name : "";
+    boolean known = kinds.containsKey(key);
+    Kind kind = kinds.computeIfAbsent(key, any -> new Kind());
+    if (known && now - kind.loggedNanos < INTERVAL_NANOS) {
+      kind.omitted++;
+      return -1;
+    }
+    long omitted = kind.omitted;
+    kind.omitted = 0;
+    kind.loggedNanos = now;
+    return omitted;
+  }
+}

@@ -1,0 +1,140 @@
+package io.actormesh.runtime.host.instance;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.access.OperationAccess;
+import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.codec.LocalCopies;
+import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.link.InboundCall;
+import io.actormesh.runtime.link.StreamFailure;
+import io.actormesh.runtime.stream.MeshSources;
+import io.actormesh.runtime.stream.StreamLifecycle;
+import io.actormesh.runtime.stream.StreamRunner;
+import io.netty.buffer.ByteBuf;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation bound to the codec that its callers use. There is one binding for each combination
+ * of operation and codec. This class is thread-safe.
+ */
+public final class OperationBinding<C> {
+
+  private final Operation<C> operation;
+  private final OperationCodec<C> codec;
+  private final ReplySender replySender;
+  private final OverloadPropagation.Operation downstreamOverload;
+  private final OperationAccess access;
+  private final @Nullable Function<Object, @Nullable Object[]> localFields;
+  private final UnaryOperator<Source<Object, NotUsed>> localElements;
+  private final LateCallDetector lateCallDetector = new LateCallDetector();
+  private final HangDetector hangDetector = new HangDetector();
+
+  public OperationBinding(
+      Operation<C> operation,
+      OperationCodec<C> codec,
+      OverloadPropagation.Operation downstreamOverload,
+      OperationAccess access) {
+    this.downstreamOverload = downstreamOverload;
+    this.access = access;
+    this.operation = operation;
+    this.codec = codec;
+    this.localFields = LocalCopies.ofFields(operation.message()).orElse(null);
+    this.localElements = LocalCopies.ofStream(operation.argumentElement());
+    this.replySender = new ReplySender(operation, codec);
+  }
+
+  public String name() {
+    return operation.name();
+  }
+
+  public boolean oneWay() {
+    return operation.oneWay();
+  }
+
+  /** Returns whether the operation has a request stream or a reply stream. */
+  public boolean isStreaming() {
+    return operation.streamsReply() || operation.streamsArgument();
+  }
+
+  public boolean hasRequestStream() {
+    return operation.streamsArgument();
+  }
+
+  /**
+   * Returns the state that tracks whether the services that this operation calls are overloaded.
+   */
+  public OverloadPropagation.Operation downstreamOverload() {
+    return downstreamOverload;
+  }
+
+  /** Returns the detector for queued calls that can no longer meet their deadline. */
+  public LateCallDetector lateCallDetector() {
+    return lateCallDetector;
+  }
+
+  public HangDetector hangDetector() {
+    return hangDetector;
+  }
+
+  public OperationAccess access() {
+    return access;
+  }
+
+  public ReplySender replySender() {
+    return replySender;
+  }
+
+  /** Returns the request stream of a call as the source that the service consumes. */
+  public Source<Object, NotUsed> requestStream(
+      InboundCall call,
+      Object body,
+      StreamLifecycle lifecycle,
+      StreamRunner runner,
+      Function<StreamFailure, MeshFailure> failureMapper) {
+    return call.local()
+        ? MeshSources.localConsumer(
+            localElements.apply(
+                requireNonNull(operation.argument(operation.messageType().cast(body)))),
+            lifecycle,
+            runner,
+            failureMapper)
+        : MeshSources.remote(call.argument(), codec.argumentElements(), lifecycle, failureMapper);
+  }
+
+  /**
+   * Returns the request message of a call, with the given reply reference and request stream
+   * inserted.
+   *
+   * @param body the encoded message, which is released even if decoding fails, or the message
+   *     object for a local call
+   */
+  public C message(
+      Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
+    if (!(body instanceof ByteBuf payload)) {
+      return localMessage(body, replyTo, argument);
+    }
+    try {
+      return codec.decodeRequest(payload, replyTo, argument);
+    } finally {
+      payload.release();
+    }
+  }
+
+  private C localMessage(
+      Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
+    C message = operation.messageType().cast(body);
+    if (localFields != null) {
+      return operation.restore(localFields.apply(message), replyTo, argument);
+    }
+    C withStream = argument == null ? message : operation.withArgument(message, argument);
+    return replyTo == null ? withStream : operation.withReplyTo(withStream, replyTo);
+  }
+}

@@ -1,0 +1,146 @@
+package io.actormesh.runtime.host.instance;
+
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.policy.PublishedPolicy;
+import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.telemetry.PersistenceStats;
+import io.actormesh.throttle.share.SharedLimit;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The collaborators and counters that the instances of a hosted service share. This class is
+ * thread-safe.
+ */
+public final class ServiceContext {
+
+  private final String name;
+  private final String schema;
+  private final PublishedPolicy policy;
+  private final HostEnvironment host;
+  private final ServiceLifecycle lifecycle;
+  private final ServedLimits limits;
+  private final BooleanSupplier leaseCheck;
+  private final boolean keyed;
+  private final PersistenceStats persistence;
+  private final ExceptionLog exceptions;
+  private volatile boolean draining;
+  private volatile @Nullable Refusal suspension;
+
+  public ServiceContext(
+      String name,
+      String schema,
+      PublishedPolicy policy,
+      HostEnvironment host,
+      ServiceLifecycle lifecycle) {
+    this(name, schema, policy, host, lifecycle, () -> true, false);
+  }
+
+  /**
+   * Creates the context of a service that may run only while this node holds a lease.
+   *
+   * @param leaseCheck returns whether this node holds the lease and may therefore start calls
+   * @param keyed whether each call is delivered to the entity of its key
+   */
+  public ServiceContext(
+      String name,
+      String schema,
+      PublishedPolicy policy,
+      HostEnvironment host,
+      ServiceLifecycle lifecycle,
+      BooleanSupplier leaseCheck,
+      boolean keyed) {
+    this.leaseCheck = leaseCheck;
+    this.keyed = keyed;
+    this.persistence = new PersistenceStats(name, host.ticker());
+    this.exceptions = new ExceptionLog(host.ticker());
+    this.name = name;
+    this.schema = schema;
+    this.policy = policy;
+    this.host = host;
+    this.lifecycle = lifecycle;
+    this.limits = new ServedLimits(host.access(), host.ticker().nowNanos());
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public String schema() {
+    return schema;
+  }
+
+  /** Returns the currently effective policy. */
+  public ServicePolicy policy() {
+    return policy.current();
+  }
+
+  public HostEnvironment host() {
+    return host;
+  }
+
+  public ServiceLifecycle lifecycle() {
+    return lifecycle;
+  }
+
+  /** Returns the call limits that apply across all instances of the service on this node. */
+  public ServedLimits limits() {
+    return limits;
+  }
+
+  public boolean draining() {
+    return draining;
+  }
+
+  public void drain() {
+    draining = true;
+  }
+
+  public boolean keyed() {
+    return keyed;
+  }
+
+  /**
+   * Returns the rejection for new calls while the service is suspended or this node does not hold
+   * the lease, or null otherwise.
+   */
+  public @Nullable Refusal suspension() {
+    return leaseCheck.getAsBoolean() ? suspension : RefusalMessages.leaseNotHeld(name);
+  }
+
+  /**
+   * Returns whether this node currently holds the lease to run the service. Always returns true for
+   * a stateless service.
+   */
+  public boolean holdsLease() {
+    return leaseCheck.getAsBoolean();
+  }
+
+  public void suspend(@Nullable Refusal refusal) {
+    suspension = refusal;
+  }
+
+  public void publishChange(int instance, InstanceChange.State state) {
+    host.instanceListener().accept(new InstanceChange(name, schema, instance, state));
+  }
+
+  public PersistenceStats persistence() {
+    return persistence;
+  }
+
+  /** Creates a limit that follows a {@code throttle} setting of this service. */
+  public SharedLimit newLimit(
+      String setting, ToLongFunction<ServicePolicy.Throttle> value, long defaultValue) {
+    return new SharedLimit(
+        setting,
+        () -> value.applyAsLong(policy().throttle()),
+        limit -> limit == defaultValue,
+        host.observer()::onLimitHeld);
+  }
+
+  public ExceptionLog exceptions() {
+    return exceptions;
+  }
+}
