@@ -75,7 +75,7 @@ final class SimulatedMesh {
             service -> servers.policies().of(service).current().route(servers.policies().groups()),
             ticker::nowNanos);
     Clients clientFactory =
-        new Clients(
+        CallLayers.clients(
             new ClientEnvironment(
                 new ClientEnvironment.Node(
                     "caller", ticker, RANDOM, servers::schedule, false, group -> false),

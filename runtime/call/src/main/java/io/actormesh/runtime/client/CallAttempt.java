@@ -13,7 +13,6 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.diagnostics.EdgeStream;
-import io.actormesh.runtime.client.layer.TracingLayer;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.ElementCodec;
@@ -344,7 +343,7 @@ public final class CallAttempt<C> extends OutboundCall {
   @Override
   protected void onFailed(LinkFailure failure, boolean mayHaveRun, String detail) {
     if (span != null) {
-      span.addEvent("link " + TracingLayer.lowerCase(failure), Attributes.empty());
+      span.addEvent("link " + CallSpan.lowerCase(failure), Attributes.empty());
     }
     fail(AttemptFailure.of(failure, mayHaveRun, detail, limit()));
   }
@@ -429,7 +428,7 @@ public final class CallAttempt<C> extends OutboundCall {
   private void endSpan(MeshSpan attemptSpan, @Nullable AttemptFailure failure) {
     attemptSpan.set(QUEUED, queuedMicros()).set(SERVED, servedMicros());
     if (failure != null) {
-      attemptSpan.set(STARTED, TracingLayer.lowerCase(failure.started()));
+      attemptSpan.set(STARTED, CallSpan.lowerCase(failure.started()));
       attemptSpan.fail(failure.code(), failure.message());
     }
     attemptSpan.end();

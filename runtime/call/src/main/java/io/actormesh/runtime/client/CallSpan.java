@@ -10,6 +10,7 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
 import io.opentelemetry.api.trace.SpanKind;
+import java.util.Locale;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -29,5 +30,10 @@ public record CallSpan(Tracing tracing, MeshSpan span) {
         .set(OPERATION, target.key().operation())
         .set(ENDPOINT, endpoint.label())
         .set(ATTEMPT, number);
+  }
+
+  /** Returns the attribute value of a constant. */
+  public static String lowerCase(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -8,7 +8,6 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
-import io.actormesh.runtime.client.layer.MirroredCalls;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.client.mirror.MirrorStats;
@@ -47,7 +46,7 @@ public final class Clients implements AutoCloseable {
 
   final ClientEnvironment environment;
   final CallPath path;
-  private final MirroredCalls mirrored;
+  private final Map<String, MirrorStats> mirrored;
   private final RecentFailures failures;
   final Completions completions;
   private final ClientRefs refs;
@@ -57,12 +56,16 @@ public final class Clients implements AutoCloseable {
   private final ConcurrentMap<String, DestinationCalls<?, ?>> externals = new ConcurrentHashMap<>();
 
   /** Creates the client factory for the node that {@code environment} describes. */
-  public Clients(ClientEnvironment environment) {
+  public Clients(
+      ClientEnvironment environment,
+      CallPath path,
+      Map<String, MirrorStats> mirrored,
+      RecentFailures failures) {
     this.environment = environment;
     this.refs = new ClientRefs(environment);
-    this.mirrored = new MirroredCalls(environment);
-    this.failures = new RecentFailures(environment.node().ticker().nowNanos());
-    this.path = CallPath.create(environment, mirrored, failures);
+    this.mirrored = mirrored;
+    this.failures = failures;
+    this.path = path;
     this.completions =
         new Completions(
             environment.futures().callbacks(),
@@ -196,12 +199,12 @@ public final class Clients implements AutoCloseable {
 
   /** Returns the results of this node's mirrored calls, by service name. */
   public Map<String, MirrorStats> mirrors() {
-    return Collections.unmodifiableMap(mirrored.stats());
+    return Collections.unmodifiableMap(mirrored);
   }
 
   /** Returns a snapshot of the mirroring counters of each service. */
   public List<MirrorSnapshot> mirrorCounts() {
-    return mirrored.stats().entrySet().stream()
+    return mirrored.entrySet().stream()
         .map(each -> each.getValue().snapshot(each.getKey()))
         .toList();
   }

@@ -7,7 +7,6 @@ import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.Failover;
 import io.actormesh.router.resilience.Hedger;
-import io.actormesh.runtime.client.layer.TracingLayer;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.FailureCode;
 import java.util.ArrayList;
@@ -119,7 +118,7 @@ final class HedgeRace<C> {
     if (skips++ == 0) {
       operation.recordSkipped(reason);
       if (call.span != null) {
-        call.span.span().set(HEDGE_SKIPPED, TracingLayer.lowerCase(reason));
+        call.span.span().set(HEDGE_SKIPPED, CallSpan.lowerCase(reason));
       }
     }
   }

@@ -119,7 +119,7 @@ public final class TestClients implements AutoCloseable {
     metrics = new CallMetrics(time, TelemetrySettings.DEFAULTS);
     LocalLink link = new LocalLink(this::handleCall, time);
     clients =
-        new Clients(
+        CallLayers.clients(
             new ClientEnvironment(
                 new ClientEnvironment.Node(
                     "home", time, random, time::schedule, faults, LOCAL_GROUP::equals),

@@ -69,7 +69,7 @@ final class NodeServices {
     this.quotas = new QuotaNode(node.id().address(), node.ticker().nowNanos());
     this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
     this.environment = environment(plan, node, network, quotas, groups);
-    this.clients = started.add("clients", new Clients(environment), Clients::close);
+    this.clients = started.add("clients", CallLayers.clients(environment), Clients::close);
     this.vitals =
         started.add(
             "vitals",

@@ -113,7 +113,7 @@ final class LoopbackMesh {
     LocalLink local = new LocalLink(host, environment.node().ticker());
     AtomicInteger calls = new AtomicInteger();
     this.clients =
-        new Clients(
+        CallLayers.clients(
             new ClientEnvironment(
                 environment.node(),
                 new ClientEnvironment.Routing(

@@ -15,11 +15,11 @@ import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 
 /** The layer that rejects a call locally if it exceeds a caller-side limit. */
-public final class AdmissionLayer implements CallLayer {
+final class AdmissionLayer implements CallLayer {
 
   private final Ticker ticker;
 
-  public AdmissionLayer(Ticker ticker) {
+  AdmissionLayer(Ticker ticker) {
     this.ticker = ticker;
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
 /**
  * The innermost layer, which picks an endpoint and sends the call over the link to that endpoint.
  */
-public final class AttemptLayer implements CallLayer {
+final class AttemptLayer implements CallLayer {
 
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
@@ -32,7 +32,7 @@ public final class AttemptLayer implements CallLayer {
    *
    * @param waitForEndpoint whether a call may wait if no endpoint is available
    */
-  public AttemptLayer(
+  AttemptLayer(
       Ticker ticker,
       Function<Endpoint, Link> links,
       ByteBufAllocator buffers,

@@ -4,7 +4,7 @@ import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.codec.DiagnosticJson;
 
 /** A JSON serializer for the messages and replies of calls. This class is thread-safe. */
-public final class CallJson {
+final class CallJson {
 
   private final DiagnosticJson json = new DiagnosticJson();
 

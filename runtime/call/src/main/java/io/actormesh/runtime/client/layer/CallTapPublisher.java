@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A publisher that sends completed calls to the open taps. This class is thread-safe. */
-public final class CallTapPublisher {
+final class CallTapPublisher {
 
   private final CallTap tap;
   private final String node;
@@ -24,7 +24,7 @@ public final class CallTapPublisher {
    *
    * @param node the name of this node
    */
-  public CallTapPublisher(CallTap tap, String node) {
+  CallTapPublisher(CallTap tap, String node) {
     this.tap = tap;
     this.node = node;
   }

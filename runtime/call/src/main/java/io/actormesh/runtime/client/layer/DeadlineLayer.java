@@ -9,11 +9,11 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 
 /** The layer that fails a call if its deadline expires before it is sent. */
-public final class DeadlineLayer implements CallLayer {
+final class DeadlineLayer implements CallLayer {
 
   private final Ticker ticker;
 
-  public DeadlineLayer(Ticker ticker) {
+  DeadlineLayer(Ticker ticker) {
     this.ticker = ticker;
   }
 

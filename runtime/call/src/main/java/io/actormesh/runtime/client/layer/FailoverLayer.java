@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * The layer that retries failed attempts if doing so is safe. Retries prefer other endpoints and
  * are limited by the service's retry budget.
  */
-public final class FailoverLayer implements CallLayer {
+final class FailoverLayer implements CallLayer {
 
   private static final Set<FailureCode> OVERLOAD_CODES =
       EnumSet.of(FailureCode.OVERLOADED, FailureCode.QUEUE_FULL);
@@ -32,8 +32,7 @@ public final class FailoverLayer implements CallLayer {
   private volatile NextLayer nextLayer = call -> {};
   private volatile boolean closed;
 
-  public FailoverLayer(
-      Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
+  FailoverLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
     this.ticker = ticker;
     this.random = random;
     this.timer = timer;

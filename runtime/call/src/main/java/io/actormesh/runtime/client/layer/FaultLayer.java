@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * The layer that injects the faults configured in the policy's {@code faults} setting or requested
  * by a header. It is omitted if fault injection is disabled.
  */
-public final class FaultLayer implements CallLayer {
+final class FaultLayer implements CallLayer {
 
   private final Ticker ticker;
   private final RandomGenerator random;
   private final BiConsumer<Duration, Runnable> timer;
 
-  public FaultLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
+  FaultLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
     this.ticker = ticker;
     this.random = random;
     this.timer = timer;

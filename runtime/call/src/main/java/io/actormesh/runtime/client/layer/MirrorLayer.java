@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The layer that selects successful calls for mirroring. It only observes completed calls and never
  * modifies them.
  */
-public final class MirrorLayer implements CallLayer {
+final class MirrorLayer implements CallLayer {
 
   private final RandomGenerator random;
   private final MirroredCalls mirroredCalls;
 
-  public MirrorLayer(RandomGenerator random, MirroredCalls mirroredCalls) {
+  MirrorLayer(RandomGenerator random, MirroredCalls mirroredCalls) {
     this.random = random;
     this.mirroredCalls = mirroredCalls;
   }

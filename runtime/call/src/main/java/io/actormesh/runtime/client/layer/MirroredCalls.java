@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * separate call path. It does not count against the limits of regular calls, has the lowest
  * priority and is never retried.
  */
-public final class MirroredCalls {
+final class MirroredCalls {
 
   private static final Logger LOG = LoggerFactory.getLogger(MirroredCalls.class);
 
@@ -42,9 +42,9 @@ public final class MirroredCalls {
   private final Set<String> reportedNonIdempotent = ConcurrentHashMap.newKeySet();
   private final Set<String> reportedStreamed = ConcurrentHashMap.newKeySet();
 
-  public MirroredCalls(ClientEnvironment environment) {
+  MirroredCalls(ClientEnvironment environment) {
     this.environment = environment;
-    this.path = CallPath.forMirroring(environment);
+    this.path = CallLayers.forMirroring(environment);
   }
 
   /** Returns the results of mirrored calls, by service name. */

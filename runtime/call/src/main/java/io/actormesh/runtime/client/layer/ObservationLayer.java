@@ -21,14 +21,14 @@ import io.actormesh.runtime.telemetry.EdgeStats;
  * <p>Per-endpoint statistics are updated by each attempt. This layer updates them only for calls
  * that fail without any attempt.
  */
-public final class ObservationLayer implements CallLayer {
+final class ObservationLayer implements CallLayer {
 
   private final Ticker ticker;
   private final OverloadPropagation overloadPropagation;
   private final RecentFailures failures;
   private final CallTapPublisher tapPublisher;
 
-  public ObservationLayer(
+  ObservationLayer(
       Ticker ticker,
       OverloadPropagation overloadPropagation,
       RecentFailures failures,

@@ -17,17 +17,16 @@ import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.Tracing;
 import io.opentelemetry.api.trace.SpanKind;
-import java.util.Locale;
 
 /**
  * The layer that creates a span for each call, which is the parent of the attempt spans. It is
  * omitted if tracing is disabled.
  */
-public final class TracingLayer implements CallLayer {
+final class TracingLayer implements CallLayer {
 
   private final Tracing tracing;
 
-  public TracingLayer(Tracing tracing) {
+  TracingLayer(Tracing tracing) {
     this.tracing = tracing;
   }
 
@@ -41,7 +40,7 @@ public final class TracingLayer implements CallLayer {
         span.set(RPC_SYSTEM, "actormesh")
             .set(SERVICE, key.service())
             .set(OPERATION, key.operation());
-        span.set(CALLER, call.caller).set(PRIORITY, lowerCase(call.priority));
+        span.set(CALLER, call.caller).set(PRIORITY, CallSpan.lowerCase(call.priority));
         call.span = new CallSpan(tracing, span);
       }
     }
@@ -58,13 +57,9 @@ public final class TracingLayer implements CallLayer {
     MeshSpan span = callSpan.span().set(ATTEMPTS, call.history.attempts());
     MeshFailure failure = outcome.failure();
     if (failure != null) {
-      span.set(STARTED, lowerCase(failure.started()));
+      span.set(STARTED, CallSpan.lowerCase(failure.started()));
       span.fail(failure.code(), failure.detail().message());
     }
     span.end();
-  }
-
-  public static String lowerCase(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The layers that every outbound call passes through. {@link io.actormesh.runtime.client.CallPath}
- * defines their order.
+ * The layers that every outbound call passes through. {@link
+ * io.actormesh.runtime.client.layer.CallLayers} defines their order.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -2,7 +2,6 @@ package io.actormesh.runtime.client.limit;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.codec.ElementCodec;
 import io.actormesh.runtime.telemetry.LimitStats;
 import io.actormesh.throttle.Decision.Refused;
@@ -35,7 +34,7 @@ public final class CallerBytes {
   /**
    * Creates the limiter for one caller.
    *
-   * @param caller the hash that identifies the caller; see {@link CallOptions#flow}
+   * @param caller the hash that identifies the caller; see {@code CallOptions.flow}
    * @param shadow whether the limit is in shadow mode, in which rejections are counted but not
    *     enforced
    */

@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Instance<C> {
 
-  /** The name of the adaptive concurrency limit. */
-  public static final String OVERLOAD = "overload";
-
   private final int id;
   private final ServiceContext service;
   private final InstanceObserver observer;
@@ -69,7 +66,9 @@ public final class Instance<C> {
     this.service = service;
     ServicePolicy.Throttle throttle = service.policy().throttle();
     observer = service.host().observer().instance(service.name(), id);
-    queue = new AdmissionQueue<>(OVERLOAD, () -> service.policy().throttle().algorithm());
+    queue =
+        new AdmissionQueue<>(
+            RefusalMessages.OVERLOAD, () -> service.policy().throttle().algorithm());
     openCalls = new InstanceCalls<>(throttle.queue() + throttle.instanceInFlight());
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);

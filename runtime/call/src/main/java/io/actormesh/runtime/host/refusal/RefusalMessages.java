@@ -3,7 +3,6 @@ package io.actormesh.runtime.host.refusal;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
@@ -18,6 +17,9 @@ import org.apache.pekko.actor.ActorInitializationException;
  * Factory methods for the rejections that the host sends, including their messages and retry hints.
  */
 public final class RefusalMessages {
+
+  /** The name of the adaptive concurrency limit. */
+  public static final String OVERLOAD = "overload";
 
   // These are the names of the limits in the configuration and in metrics.
   public static final String QUEUE = "throttle.queue";
@@ -148,7 +150,7 @@ public final class RefusalMessages {
 
   private static Refusal overloaded(String detail, int limit, long retryAfterMillis) {
     return new Refusal(RefusalReason.OVERLOADED, detail, retryAfterMillis, false)
-        .withLimit(Instance.OVERLOAD, limit);
+        .withLimit(OVERLOAD, limit);
   }
 
   public static Refusal tooManyStreams(

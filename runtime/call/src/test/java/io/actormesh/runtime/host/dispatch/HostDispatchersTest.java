@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
-import io.actormesh.runtime.host.HostException;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.host.Probe.Command;
 import io.actormesh.runtime.host.Probe.Say;
@@ -140,7 +139,7 @@ class HostDispatchersTest {
     try (HostFixture loopless = new HostFixture()) {
       loopless.with(new HostFixture.Policy().on(ExecutionModel.EVENT_LOOP));
       assertThatThrownBy(() -> loopless.serve(this::replyWithThreadName))
-          .hasRootCauseInstanceOf(HostException.class)
+          .hasRootCauseInstanceOf(IllegalStateException.class)
           .hasMessageContaining("no event loops");
       loopless.with(new HostFixture.Policy()).serve(this::replyWithThreadName);
     }

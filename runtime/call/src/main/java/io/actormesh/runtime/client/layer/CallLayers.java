@@ -1,0 +1,87 @@
+package io.actormesh.runtime.client.layer;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.CallLayer;
+import io.actormesh.runtime.client.CallPath;
+import io.actormesh.runtime.client.ClientEnvironment;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.Hedging;
+import io.actormesh.runtime.client.diagnostics.RecentFailures;
+import io.actormesh.runtime.tracing.Tracing;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The order of the layers of outbound calls. */
+public final class CallLayers {
+  private CallLayers() {}
+
+  /** Creates a node's clients. The tracing layer is omitted if tracing is disabled. */
+  public static Clients clients(ClientEnvironment environment) {
+    Ticker ticker = environment.node().ticker();
+    Tracing tracing = environment.observation().tracing();
+    Hedging hedging = new Hedging(environment);
+    MirroredCalls mirroredCalls = new MirroredCalls(environment);
+    RecentFailures failures = new RecentFailures(ticker.nowNanos());
+    List<CallLayer> layers = new ArrayList<>();
+    if (tracing != null) {
+      // Tracing is outermost, so that the span covers the entire call even if it is rejected.
+      layers.add(new TracingLayer(tracing));
+    }
+    layers.addAll(
+        List.of(
+            // Observation precedes the deadline check and admission, so that it also records the
+            // calls that those layers reject.
+            new ObservationLayer(
+                ticker,
+                environment.observation().overload(),
+                failures,
+                environment.observation().tap(),
+                environment.node().name()),
+            // Mirroring only observes completed calls, so its position does not matter.
+            new MirrorLayer(environment.node().random(), mirroredCalls),
+            // The deadline check precedes admission, so that an expired call takes no permit.
+            new DeadlineLayer(ticker),
+            // Admission precedes picking and encoding, so that rejected calls skip that work.
+            new AdmissionLayer(ticker)));
+    if (environment.node().faults()) {
+      // Fault injection follows admission, so that delayed calls count as in flight. It precedes
+      // failover, which would otherwise hide the injected failures by retrying.
+      layers.add(new FaultLayer(ticker, environment.node().random(), environment.node().timer()));
+    }
+    layers.addAll(
+        List.of(
+            // Failover follows admission, so that a call takes one permit for all its attempts. It
+            // precedes picking, so that each attempt picks an endpoint again.
+            new FailoverLayer(ticker, environment.node().random(), environment.node().timer()),
+            // The endpoint is picked last, so that the choice is based on the most recent load
+            // information.
+            new AttemptLayer(
+                ticker,
+                environment.routing().links(),
+                environment.encoding().buffers(),
+                hedging,
+                true)));
+    return new Clients(environment, new CallPath(layers, hedging), mirroredCalls.stats(), failures);
+  }
+
+  /**
+   * Creates the call path for mirrored calls. A mirrored call has a single attempt and does not
+   * count against the limits of regular calls.
+   */
+  static CallPath forMirroring(ClientEnvironment environment) {
+    Hedging hedging = new Hedging(environment);
+    return new CallPath(
+        List.of(
+            new FailoverLayer(
+                environment.node().ticker(),
+                environment.node().random(),
+                environment.node().timer()),
+            new AttemptLayer(
+                environment.node().ticker(),
+                environment.routing().links(),
+                environment.encoding().buffers(),
+                hedging,
+                false)),
+        hedging);
+  }
+}
