@@ -4,6 +4,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,125 +39,43 @@ record CallDefaults(
           null, null, null, Baggage.EMPTY, null, false, null, null, null, DeliveryStep.UNNAMED);
 
   CallDefaults withDeadline(Duration newDeadline) {
-    return new CallDefaults(
-        requirePositive(newDeadline),
-        priority,
-        context,
-        baggage,
-        session,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.deadline = requirePositive(newDeadline));
   }
 
   CallDefaults withPriority(Priority newPriority) {
-    return new CallDefaults(
-        deadline,
-        newPriority,
-        context,
-        baggage,
-        session,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.priority = newPriority);
   }
 
   CallDefaults onBehalfOf(CallContext parent) {
-    return new CallDefaults(
-        deadline,
-        priority,
-        parent,
-        baggage,
-        session,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.context = parent);
   }
 
   CallDefaults detachedFor(Duration newDeadline) {
-    return new CallDefaults(
-        requirePositive(newDeadline),
-        priority,
-        context,
-        baggage,
-        session,
-        true,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.detached = true).withDeadline(newDeadline);
   }
 
   CallDefaults withHeader(String name, String value) {
-    return new CallDefaults(
-        deadline,
-        priority,
-        context,
-        baggage.with(name, value),
-        session,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.baggage = baggage.with(name, value));
   }
 
   CallDefaults withSession(Session newSession) {
-    return new CallDefaults(
-        deadline,
-        priority,
-        context,
-        baggage,
-        newSession,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.session = newSession);
   }
 
   CallDefaults withOwner(String service) {
-    return new CallDefaults(
-        deadline,
-        priority,
-        context,
-        baggage,
-        session,
-        detached,
-        service,
-        entityKey,
-        idempotencyKey,
-        step);
+    return with(copy -> copy.owner = service);
   }
 
   CallDefaults withEntityKey(String key) {
-    return new CallDefaults(
-        deadline, priority, context, baggage, session, detached, owner, key, idempotencyKey, step);
+    return with(copy -> copy.entityKey = key);
   }
 
   CallDefaults withIdempotencyKey(String key) {
-    return new CallDefaults(
-        deadline, priority, context, baggage, session, detached, owner, entityKey, key, step);
+    return with(copy -> copy.idempotencyKey = key);
   }
 
   CallDefaults withStep(DeliveryStep newStep) {
-    return new CallDefaults(
-        deadline,
-        priority,
-        context,
-        baggage,
-        session,
-        detached,
-        owner,
-        entityKey,
-        idempotencyKey,
-        newStep);
+    return with(copy -> copy.step = newStep);
   }
 
   private static Duration requirePositive(Duration deadline) {
@@ -164,5 +83,39 @@ record CallDefaults(
       throw new IllegalArgumentException("deadline: " + deadline + " (expected: > 0)");
     }
     return deadline;
+  }
+
+  private CallDefaults with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** A mutable copy, so that a new component leaves the other methods unchanged. */
+  private final class Copy {
+    @Nullable Duration deadline = deadline();
+    @Nullable Priority priority = priority();
+    @Nullable CallContext context = context();
+    Baggage baggage = baggage();
+    @Nullable Session session = session();
+    boolean detached = detached();
+    @Nullable String owner = owner();
+    @Nullable String entityKey = entityKey();
+    @Nullable String idempotencyKey = idempotencyKey();
+    DeliveryStep step = step();
+
+    CallDefaults build() {
+      return new CallDefaults(
+          deadline,
+          priority,
+          context,
+          baggage,
+          session,
+          detached,
+          owner,
+          entityKey,
+          idempotencyKey,
+          step);
+    }
   }
 }
