@@ -22,6 +22,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.dependencies.SliceRule;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -170,6 +172,24 @@ class ArchitectureTest {
           .beFreeOfCycles()
           .allowEmptyShould(true);
 
+  /** The dependencies that close a known cycle: the origins of each target. Do not add to them. */
+  private static final Map<String, String> KNOWN_CYCLES =
+      Map.of(
+          "ingress",
+          "ingress.(application|auth|cluster|connection|http|proxy|route|stream)",
+          "ingress.route",
+          "ingress.(openapi|problem)",
+          "link",
+          "link.(frame|stream)",
+          "events.topic",
+          "events",
+          "state.view",
+          "state");
+
+  @ArchTest
+  static final ArchRule NO_CYCLES_BETWEEN_SUBPACKAGES =
+      exceptKnownCycles(slices().matching("io.actormesh.runtime.(**)").should().beFreeOfCycles());
+
   @ArchTest
   static final ArchRule NO_CYCLES_BETWEEN_PACKAGES =
       slices()
@@ -183,6 +203,17 @@ class ArchitectureTest {
       classes()
           .should(resideInANullMarkedPackage())
           .because("types are non-null unless they are annotated with @Nullable");
+
+  private static ArchRule exceptKnownCycles(SliceRule all) {
+    SliceRule rule = all;
+    for (var known : KNOWN_CYCLES.entrySet()) {
+      rule =
+          rule.ignoreDependency(
+              nameMatching("io.actormesh.runtime." + known.getValue() + ".[A-Z].*"),
+              resideInAPackage("io.actormesh.runtime." + known.getKey()));
+    }
+    return rule;
+  }
 
   private static ArchCondition<JavaClass> resideInANullMarkedPackage() {
     return new ArchCondition<>("reside in a package annotated with @NullMarked") {

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.node.MeshNodeBuilder;
-import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.testkit.MeshCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.host.service.HostedServiceStatus;
-import io.actormesh.runtime.host.service.HostedServiceStatus.InstanceStatus;
-import io.actormesh.runtime.host.service.HostedServiceStatus.Lifecycle;
+import io.actormesh.runtime.host.instance.HostedServiceStatus;
+import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
+import io.actormesh.runtime.host.instance.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.link.LinkObserver.Drop;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;

@@ -7,16 +7,12 @@ import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.AccessPolicy.Otherwise;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.Collection;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A startup check that warns if the access policy blocks all calls to a service from other
  * services.
- *
- * @hidden
  */
-@ApiStatus.Internal
-public final class AccessFindings {
+final class AccessFindings {
 
   private AccessFindings() {}
 
@@ -25,7 +21,7 @@ public final class AccessFindings {
    * denies calls by default. Setting {@code access.default = deny} explicitly suppresses the
    * warning.
    */
-  public static void check(
+  static void check(
       NodeSettings.Profile profile,
       Collection<String> services,
       ConfiguredPolicies policies,

@@ -1,16 +1,13 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
-import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.formation.BootstrapRoute;
 import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.admin.AdminServer;
 import io.actormesh.runtime.admin.DrainOrders;
 import io.actormesh.runtime.admin.FailureReport;
 import io.actormesh.runtime.admin.FailureReports;
-import io.actormesh.runtime.admin.HealthWarning;
 import io.actormesh.runtime.admin.NodeStats;
 import io.actormesh.runtime.admin.PeerNode;
 import io.actormesh.runtime.admin.ReadinessChecks;
@@ -24,8 +21,6 @@ import io.actormesh.runtime.http.ServerTls;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.tap.MeshTaps;
-import io.actormesh.runtime.telemetry.CertificateSnapshot;
-import io.actormesh.runtime.telemetry.MetricSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class AdminStart implements AdminPort {
 
   private final NodeParts node;
-  private final OpenPorts ports;
+  private final FeatureHooks hooks;
   private final ConsulRegistrations registrations;
   private final BooleanSupplier drain;
   private final ReadinessChecks checks = new ReadinessChecks();
@@ -55,9 +50,12 @@ final class AdminStart implements AdminPort {
    * @param drain starts draining the node, and returns false if the node is already leaving
    */
   AdminStart(
-      NodeParts node, OpenPorts ports, ConsulRegistrations registrations, BooleanSupplier drain) {
+      NodeParts node,
+      FeatureHooks hooks,
+      ConsulRegistrations registrations,
+      BooleanSupplier drain) {
     this.node = node;
-    this.ports = ports;
+    this.hooks = hooks;
     this.registrations = registrations;
     this.drain = drain;
   }
@@ -65,29 +63,13 @@ final class AdminStart implements AdminPort {
   @Override
   public CompletionStage<Done> open() {
     checks.add("node", this::notReadyReason);
-    checks.add("policies", node.controller()::notReadyReason);
-    checks.add("services", node.health()::notReadyReason);
-    checks.add("state", node.stateHealth()::notReadyReason);
-    checks.addWarningSource("state", node.stateHealth()::warnings);
-    checks.addWarningSource("consumers", node.consumers()::warnings);
-    checks.addWarningSource("views", node.views()::warnings);
-    checks.addWarningSource("topics", node.plan().topics()::warnings);
-    checks.addWarningSource("policies", node.controller()::warnings);
-    checks.addWarningSource("services", node.health()::warnings);
-    checks.addWarningSource("limits", node.metrics().limitHolders()::warnings);
-    checks.addWarningSource("node", node.vitals()::warnings);
-    checks.addWarningSource("node", node::deploymentWarnings);
-    checks.addWarningSource("front-door", this::ingressWarnings);
-    checks.addWarningSource("cluster", node.membership()::warnings);
-    checks.addWarningSource("services", node.hosting().planned()::warnings);
-    checks.addWarningSource("external", node.externals()::warnings);
-    checks.addWarningSource(HealthWarning.ACCESS, () -> AccessExemptions.of(node.plan()));
+    hooks.readiness.forEach(source -> checks.add(source.name(), source.value()::get));
+    hooks.warnings.forEach(source -> checks.addWarningSource(source.name(), source.value()));
     checks.addWarningSource("consul", registrations::warnings);
-    checks.addWarningSource("remote-clusters", node.remoteClusters()::warnings);
     Optional<ServerTls> tls = startTls();
     tls.filter(serverTls -> hasDedicatedCertificate())
         .ifPresent(serverTls -> checks.addWarningSource("admin-port", serverTls::warnings));
-    node.tls().ifPresent(this::watchClusterTls);
+
     NodeConditions condition =
         new NodeConditions(
             node.metrics(),
@@ -168,23 +150,6 @@ final class AdminStart implements AdminPort {
         .map(files -> ServerTls.start(node.system(), files, NodeSystem.clock()));
   }
 
-  private void watchClusterTls(ClusterTls clusterTls) {
-    ReloadingCredentials credentials = clusterTls.credentials();
-    checks.addWarningSource("cluster-tls", credentials::warnings);
-    checks.addWarningSource("cluster-tls", node.transport()::warnings);
-    checks.addWarningSource("cluster-tls", node.authorization()::warnings);
-    node.metrics()
-        .sources()
-        .register(
-            MetricSource.CLUSTER_CERTIFICATE,
-            () ->
-                Optional.of(
-                    new CertificateSnapshot(
-                        credentials.current().expiry().orElseThrow(),
-                        credentials.reloads(),
-                        credentials.isStale())));
-  }
-
   /**
    * Returns whether the admin port uses a different certificate than the ingress. Only then does
    * the admin port report certificate warnings, because they would otherwise duplicate those of the
@@ -241,10 +206,6 @@ final class AdminStart implements AdminPort {
 
   private Optional<String> notReadyReason() {
     return node.state().isReady() ? Optional.empty() : Optional.of(node.state().describe());
-  }
-
-  private List<String> ingressWarnings() {
-    return ports.ingress().map(IngressPort::warnings).orElse(List.of());
   }
 
   private List<PeerNode> peers() {

@@ -8,7 +8,6 @@ import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.MissingReferenceConf;
 import io.actormesh.runtime.config.StraySettings;
-import io.actormesh.runtime.node.events.TopicDeclarations;
 import io.actormesh.runtime.view.View;
 import java.util.ArrayList;
 import java.util.List;

@@ -37,7 +37,7 @@ final class ControlMessageBindings {
           "io.actormesh.runtime.controller.PolicyMessage",
           "io.actormesh.runtime.entity.EntityRequest",
           "io.actormesh.runtime.events.admin.ConsumerRequest",
-          "io.actormesh.runtime.node.keyed.PartitionPlace",
+          "io.actormesh.runtime.durable.partition.PartitionPlace",
           "io.actormesh.runtime.tap.TapMessage");
 
   private static final String INTRODUCTIONS = "io.actormesh.membership.formation.Introductions";

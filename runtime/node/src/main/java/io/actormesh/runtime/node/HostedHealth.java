@@ -8,17 +8,13 @@ import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the health checks of hosted services, and suspends a service while any of its checks fails.
- *
- * @hidden
  */
-@ApiStatus.Internal
-public final class HostedHealth implements AutoCloseable {
+final class HostedHealth implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostedHealth.class);
 
@@ -38,7 +34,7 @@ public final class HostedHealth implements AutoCloseable {
   }
 
   /** Starts the health checks of a service that has started on this node. */
-  public void startChecks(String service) {
+  void startChecks(String service) {
     health.start(service);
   }
 

@@ -10,16 +10,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The weights and labels that this node publishes in the registry for its hosted services.
  * Thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
-public final class HostedServiceAttributes {
+final class HostedServiceAttributes {
 
   private final ConcurrentMap<String, Attributes> attributesByService = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, Supplier<Map<String, String>>> partitionLabels =
@@ -56,7 +52,7 @@ public final class HostedServiceAttributes {
    * Registers the supplier of the labels that list the partitions of a keyed service on this node.
    * The supplier is called on every update of the registry entry.
    */
-  public void setPartitionLabels(String service, Supplier<Map<String, String>> labels) {
+  void setPartitionLabels(String service, Supplier<Map<String, String>> labels) {
     partitionLabels.put(service, labels);
   }
 
@@ -72,7 +68,7 @@ public final class HostedServiceAttributes {
   }
 
   /** Returns a copy of the entry with the weights and labels applied to all instances. */
-  public NodeEntry applyTo(NodeEntry entry) {
+  NodeEntry applyTo(NodeEntry entry) {
     NodeEntry updated = entry;
     for (ServiceEntry service : entry.services().values()) {
       Attributes attributes = currentAttributes(service.service());

@@ -1,11 +1,11 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The declaration of a service that a node hosts.
@@ -14,10 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @param keyed the placement of a keyed service, or empty if the service is not keyed
  * @param behavior creates the behavior of an instance or, for a keyed service, of the entity with
  *     the given key
- * @hidden
  */
-@ApiStatus.Internal
-public record Hosting<C>(
+record Hosting<C>(
     ServiceContract<C> contract,
     Placement placement,
     Optional<KeyedPlacement> keyed,
@@ -43,11 +41,20 @@ public record Hosting<C>(
    * Creates the behavior of the entity with the given key. A {@link LinkageError} is wrapped in an
    * {@link IllegalStateException}.
    */
-  public Behavior<C> create(ServiceClients clients, String key) {
+  Behavior<C> create(ServiceClients clients, String key) {
     try {
       return behavior.apply(clients, key);
     } catch (LinkageError e) {
       throw new IllegalStateException("Failed to create the behavior: " + e, e);
     }
+  }
+
+  /** Returns the types that the entities store, which are empty unless the service is keyed. */
+  List<Class<?>> stored() {
+    return keyed.map(KeyedPlacement::stored).orElse(List.of());
+  }
+
+  static Optional<Hosting<?>> find(List<Hosting<?>> hostings, String service) {
+    return hostings.stream().filter(each -> each.contract().name().equals(service)).findFirst();
   }
 }

@@ -73,7 +73,7 @@ final class IngressStart {
     return node.state().isReady()
         && node.controller().notReadyReason().isEmpty()
         && node.health().notReadyReason().isEmpty()
-        && node.stateHealth().notReadyReason().isEmpty();
+        && node.durable().persistence.health().notReadyReason().isEmpty();
   }
 
   static IngressSettings settings(NodePlan plan) {

@@ -60,19 +60,18 @@ final class Lifecycle {
 
   private final NodeParts parts;
   private final NodeState state;
-  private final OpenPorts ports;
+  private final FeatureHooks hooks;
   private final ConsulRegistrations registrations;
   private final StartedParts started;
   private final AtomicBoolean drainRequested = new AtomicBoolean();
   private final CompletableFuture<Done> terminated = new CompletableFuture<>();
 
-  Lifecycle(
-      NodeParts parts, OpenPorts ports, ConsulRegistrations registrations, StartedParts started) {
+  Lifecycle(NodeParts parts, FeatureHooks hooks, ConsulRegistrations registrations) {
     this.parts = parts;
     this.state = parts.state();
-    this.ports = ports;
+    this.hooks = hooks;
     this.registrations = registrations;
-    this.started = started;
+    this.started = hooks.started;
   }
 
   /**
@@ -219,9 +218,7 @@ final class Lifecycle {
             + parts.membership().describeLostConnections(),
         terminated);
     LOG.warn("Node {} is shutting down because it was removed from the cluster", parts.name());
-    parts.singletons().stopImmediately();
-    parts.keyed().stopImmediately();
-    var unusedStop = parts.consumers().stopAll(Duration.ZERO);
+    hooks.removals.forEach(Runnable::run);
     parts.clients().close();
     CompletableFuture<?> all =
         CompletableFuture.allOf(
@@ -278,21 +275,18 @@ final class Lifecycle {
     // Drain streams concurrently with the ingress, because a streaming HTTP request completes only
     // when its stream is closed.
     CompletionStage<Void> streams = parts.host().drainStreams(remaining(deadlineNanos));
-    return withIngress(ingress -> ingress.terminate(remaining(deadlineNanos)))
-        .thenCombine(streams, (closed, ignored) -> closed)
-        // Hand off the partitions of keyed services to other nodes.
-        .thenCompose(closed -> parts.keyed().handOff(remaining(deadlineNanos)))
-        // Let the deliveries in flight finish and store their acknowledgements, while their
-        // handlers can still call this node's services. A hanging handler must not use up the time
-        // of the later steps.
-        .thenCompose(closed -> parts.consumers().stopAll(remaining(deadlineNanos).dividedBy(2)))
-        // Hand off the singleton services. Pekko moves a singleton only when its node leaves, so
-        // the node leaves the cluster in this step and serves each singleton until it has moved.
-        .thenCompose(closed -> parts.singletons().handOff(remaining(deadlineNanos)))
-        // Finally, drain the hosted instances. Calls in progress run to completion, and queued
-        // calls are rejected so that their callers retry them on other nodes.
-        .thenCompose(closed -> parts.host().drain(remaining(deadlineNanos)))
-        .thenRun(parts.keyed()::onDrained);
+    CompletionStage<Done> steps =
+        withIngress(ingress -> ingress.terminate(remaining(deadlineNanos)))
+            .thenCombine(streams, (closed, ignored) -> closed);
+    for (var drain : hooks.drains) {
+      steps = steps.thenCompose(done -> drain.apply(remaining(deadlineNanos)));
+    }
+    // Finally, drain the hosted instances. Calls in progress run to completion, and queued calls
+    // are
+    // rejected so that their callers retry them on other nodes.
+    return steps
+        .thenCompose(done -> parts.host().drain(remaining(deadlineNanos)))
+        .thenRun(parts.durable().keyed::onDrained);
   }
 
   private Duration remaining(long deadlineNanos) {
@@ -301,7 +295,7 @@ final class Lifecycle {
   }
 
   private CompletionStage<Done> withIngress(Function<IngressPort, CompletionStage<Done>> step) {
-    Optional<IngressPort> ingress = ports.ingress();
+    Optional<IngressPort> ingress = parts.ports().ingress();
     return ingress.map(step).orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
   }
 

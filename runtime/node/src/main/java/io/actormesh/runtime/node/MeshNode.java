@@ -5,8 +5,8 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.external.ExternalClient;
-import io.actormesh.runtime.node.events.NodeConsumers;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
@@ -124,7 +124,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    */
   @ApiStatus.Internal
   public NodeConsumers consumers() {
-    return parts.consumers();
+    return parts.durable().consumers;
   }
 
   /** Returns the directory of the mesh's services and their endpoints. */
@@ -169,7 +169,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
 
   /** Returns the port of the HTTP ingress, or empty if this node has no ingress. */
   public OptionalInt httpPort() {
-    return node.ports().http();
+    return parts.ports().http();
   }
 
   /**

@@ -13,8 +13,6 @@ import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
-import io.actormesh.runtime.node.events.DeclaredConsumer;
-import io.actormesh.runtime.node.events.HandlerProcessor;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
 import io.opentelemetry.api.OpenTelemetry;

@@ -7,7 +7,7 @@ package io.actormesh.runtime.node;
 final class NodeAssembly {
 
   private final NodeParts parts;
-  private final OpenPorts ports = new OpenPorts();
+  private final FeatureHooks hooks;
   private final ConsulRegistrations registrations;
   private final Lifecycle lifecycle;
   private final PeriodicTasks periodicTasks;
@@ -19,13 +19,15 @@ final class NodeAssembly {
    */
   NodeAssembly(NodePlan plan, StartedParts started) {
     this.parts = new NodeParts(plan, started);
+    this.hooks = new FeatureHooks(started, parts.metrics().sources());
+    Feature.all().forEach(feature -> feature.install(parts, hooks));
     this.registrations = new ConsulRegistrations(parts, plan.application().getConfig("actormesh"));
-    this.lifecycle = new Lifecycle(parts, ports, registrations, started);
+    this.lifecycle = new Lifecycle(parts, hooks, registrations);
     this.periodicTasks =
         started.add("housekeeping", new PeriodicTasks(parts), PeriodicTasks::close);
     this.admin =
         OptionalModule.ADMIN.isPresent()
-            ? new AdminStart(parts, ports, registrations, lifecycle::tryStartDrain)
+            ? new AdminStart(parts, hooks, registrations, lifecycle::tryStartDrain)
             : new NoAdminPort(parts.state());
   }
 
@@ -33,8 +35,8 @@ final class NodeAssembly {
     return parts;
   }
 
-  OpenPorts ports() {
-    return ports;
+  FeatureHooks hooks() {
+    return hooks;
   }
 
   ConsulRegistrations consulRegistrations() {

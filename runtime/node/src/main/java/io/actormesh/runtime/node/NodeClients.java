@@ -6,11 +6,11 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.Externals;
-import io.actormesh.runtime.node.keyed.NodeReminders;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.view.View;
@@ -20,29 +20,22 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The clients that are available to the services hosted on a node.
- *
- * @hidden
- */
-@ApiStatus.Internal
-public record NodeClients(
+/** The clients that are available to the services hosted on a node. */
+record NodeClients(
     Clients clients,
     Externals externals,
     NodeReminders reminders,
     Function<String, RoutedEntities> entities,
-    Supplier<LocalViews> views,
+    LocalViews views,
     StoredDataAccess access) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify
    * that service, rather than the node, as the caller.
    */
-  public ServiceClients forService(String service) {
+  ServiceClients forService(String service) {
     return new ServiceScopedClients(this, service, new ConcurrentHashMap<>(), null);
   }
 
@@ -51,14 +44,9 @@ public record NodeClients(
    *
    * @param decorator adapts the entity API to the delivery
    */
-  public ServiceClients forDelivery(CallContext parent, UnaryOperator<Entities> decorator) {
+  ServiceClients forDelivery(CallContext parent, UnaryOperator<Entities> decorator) {
     return new ServiceScopedClients(
         this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, decorator));
-  }
-
-  /** Returns clients without side effects, for a behavior that is started only to inspect it. */
-  public ServiceClients forProbe(String service, ActorSystem<?> system) {
-    return new ProbeClients(forService(service), system.ignoreRef());
   }
 
   private record Delivery(CallContext parent, UnaryOperator<Entities> decorator) {}
@@ -91,7 +79,7 @@ public record NodeClients(
 
     @Override
     public <R> ViewClient<R> view(View<R> view) {
-      return node.views().get().client(view, node.access(), origin());
+      return node.views().client(view, node.access(), origin());
     }
 
     private Supplier<CallOrigin> origin() {

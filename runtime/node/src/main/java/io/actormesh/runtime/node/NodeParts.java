@@ -2,40 +2,51 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.Registry;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.router.cluster.CallerEvidence;
 import io.actormesh.router.cluster.EndpointDirectory;
+import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.ClientEnvironment;
+import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.HedgeTimer;
+import io.actormesh.runtime.client.layer.CallLayers;
+import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
-import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.entity.RoutedEntities;
+import io.actormesh.runtime.external.ExternalEnvironment;
 import io.actormesh.runtime.external.Externals;
+import io.actormesh.runtime.external.http.HttpTransport;
+import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.NodeVitals;
+import io.actormesh.runtime.host.CallContexts;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.link.NettyLinkTransport;
-import io.actormesh.runtime.node.events.NodeConsumers;
-import io.actormesh.runtime.node.keyed.KeyedServices;
-import io.actormesh.runtime.node.keyed.StateHealth;
+import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
-import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.throttle.quota.QuotaNode;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
  * The components on a node's call path, created and wired in startup order. Calls flow from the
@@ -46,10 +57,22 @@ final class NodeParts {
 
   private final NodePlan plan;
   private final NodeState state = new NodeState();
+  private final OpenPorts ports = new OpenPorts();
   private final List<String> deploymentWarnings;
   private final NodeSystem node;
   private final NodeNetwork network;
-  private final NodeServices services;
+  private final QuotaNode quotas;
+  private final OwnGroups groups;
+  private final ClientEnvironment environment;
+  private final Clients clients;
+  private final NodeVitals vitals;
+  private final Externals externals;
+  private final DurableParts durable;
+  private final NodeClients nodeClients;
+  private final HostedHealth health;
+  private final SingletonServices singletons;
+  private final ServiceHosting hosting;
+  private final Map<String, ServiceClients> clientsByCaller = new ConcurrentHashMap<>();
 
   /**
    * Starts the components, and registers each one with {@code started} so that it is stopped on
@@ -66,7 +89,108 @@ final class NodeParts {
     this.deploymentWarnings = List.copyOf(warnings);
     this.node = new NodeSystem(plan, started);
     this.network = new NodeNetwork(plan, node, started);
-    this.services = new NodeServices(plan, node, network, state, started);
+    this.quotas = new QuotaNode(id().address(), ticker().nowNanos());
+    this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
+    this.environment = environment(plan, node, network, quotas, groups);
+    this.clients = started.add("clients", CallLayers.clients(environment), Clients::close);
+    var pools =
+        MonitoredPools.of(
+            system(),
+            node.dispatchers(),
+            loops().all(),
+            List.of(node.callbacks().executor(), clients.completions()));
+    this.vitals =
+        started.addSync(
+            "vitals", StopPhase.MONITOR, new NodeVitals(ticker(), pools), NodeVitals::close);
+    this.externals =
+        started.add("external services", externals(plan, node, network, clients), Externals::close);
+    this.durable =
+        new DurableParts(plan, node, network, clients, this::clientsOf, state::isLeaving);
+    this.nodeClients =
+        new NodeClients(
+            clients,
+            externals,
+            durable.persistence.reminders(),
+            this::entities,
+            durable.views,
+            new StoredDataAccess(network.accessGate(), plan.policies()));
+    var threads = new HealthThreads(durable.node.blocking(), node::schedule, random());
+    this.health =
+        started.add(
+            "health checks",
+            new HostedHealth(plan, host(), registry(), threads),
+            HostedHealth::close);
+    this.singletons =
+        new SingletonServices(system(), plan, host(), membership(), nodeClients, health);
+    this.hosting =
+        new ServiceHosting(
+            plan, host(), registry(), nodeClients, singletons, durable, health, state::isLeaving);
+  }
+
+  private static Externals externals(
+      NodePlan plan, NodeSystem node, NodeNetwork network, Clients clients) {
+    Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
+    return new Externals(
+        node.actors(),
+        plan.application().getConfig("actormesh.external"),
+        new ExternalEnvironment(
+            node.loops(),
+            new HttpTransport(node.loops(), node.ticker(), blocking),
+            node.ticker(),
+            node.random(),
+            node::schedule,
+            node.callbacks().executor(),
+            clients,
+            network.endpoints(),
+            plan.policies(),
+            network.accessGate()));
+  }
+
+  private static ClientEnvironment environment(
+      NodePlan plan, NodeSystem node, NodeNetwork network, QuotaNode quotas, OwnGroups groups) {
+    return new ClientEnvironment(
+        new ClientEnvironment.Node(
+            node.name(),
+            node.ticker(),
+            node.random(),
+            node::schedule,
+            plan.settings().node().faults(),
+            groups,
+            HedgeTimer.on(node.loops())),
+        new ClientEnvironment.Routing(
+            network.endpoints()::route, network.links()::linkTo, plan.policies(), quotas),
+        new ClientEnvironment.Encoding(
+            name -> Codecs.named(name, node.references()),
+            PooledByteBufAllocator.DEFAULT,
+            new ClientStreams(
+                node.streams(), PooledByteBufAllocator.DEFAULT, node.config().subscribeTimeout()),
+            node.actors().ignoreRef()),
+        new ClientEnvironment.Futures(
+            node.callbacks().executor(),
+            node.callbacks().completions(),
+            CallbackExecutor.MAX_COMPLETION_THREADS),
+        new ClientEnvironment.Observation(
+            node.metrics(),
+            CallContexts::of,
+            network.host().overloadPropagation(),
+            node.tap(),
+            node.telemetry().tracing()));
+  }
+
+  OpenPorts ports() {
+    return ports;
+  }
+
+  Registry registry() {
+    return membership().registry();
+  }
+
+  DurableParts durable() {
+    return durable;
+  }
+
+  NodeClients nodeClients() {
+    return nodeClients;
   }
 
   NodePlan plan() {
@@ -206,18 +330,18 @@ final class NodeParts {
   }
 
   QuotaNode quotas() {
-    return services.quotas();
+    return quotas;
   }
 
   /**
    * Returns a predicate that tests whether this node belongs to a group defined in the policies.
    */
   OwnGroups groups() {
-    return services.groups();
+    return groups;
   }
 
   Clients clients() {
-    return services.clients();
+    return clients;
   }
 
   /** Returns the components that warm-up requests pass through. */
@@ -227,56 +351,36 @@ final class NodeParts {
         node.loops(),
         node.dispatchers(),
         node.streams(),
-        services.environment(),
+        environment,
         plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()));
   }
 
   NodeVitals vitals() {
-    return services.vitals();
+    return vitals;
   }
 
   Externals externals() {
-    return services.externals();
+    return externals;
   }
 
   HostedHealth health() {
-    return services.health();
+    return health;
   }
 
   SingletonServices singletons() {
-    return services.singletons();
-  }
-
-  KeyedServices keyed() {
-    return services.keyed();
+    return singletons;
   }
 
   ServiceHosting hosting() {
-    return services.hosting();
+    return hosting;
   }
 
-  NodeConsumers consumers() {
-    return services.consumers();
-  }
-
-  LocalViews views() {
-    return services.views();
-  }
-
-  CompletionStage<Done> startViews() {
-    return services.startViews();
-  }
-
-  StateHealth stateHealth() {
-    return services.stateHealth();
-  }
-
-  Entities entities(String service) {
-    return services.entities(service);
+  RoutedEntities entities(String service) {
+    return new RoutedEntities(system(), registry()::snapshot, service);
   }
 
   /** Returns the clients that identify themselves as the given caller. */
   ServiceClients clientsOf(String caller) {
-    return services.clientsOf(caller);
+    return clientsByCaller.computeIfAbsent(caller, nodeClients::forService);
   }
 }

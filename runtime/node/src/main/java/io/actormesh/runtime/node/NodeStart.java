@@ -2,17 +2,12 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
-import io.actormesh.membership.Registry;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.SuppressForbidden;
-import io.actormesh.runtime.client.evidence.EvidenceExchange;
-import io.actormesh.runtime.client.quota.QuotaExchange;
 import io.actormesh.runtime.config.NodeSettings.Profile;
-import io.actormesh.runtime.host.service.HostedServiceStatus;
+import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
-import io.actormesh.runtime.node.events.NodeTopics;
-import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
 import java.util.OptionalInt;
@@ -106,27 +101,32 @@ final class NodeStart {
   private CompletionStage<Done> steps() {
     node.deploymentWarnings().forEach(warning -> LOG.warn("{}", warning));
     assembly.lifecycle().install();
-    wireComponents();
+    assembly.periodicTasks().start();
     Supplier<CompletionStage<Done>> awaitWarmUp = startWarmUp();
     // Open the admin port first, so that health probes get a response while the node is joining.
     return withBindTimeout(runStep("open the admin port", assembly.admin()::open))
         .thenCompose(open -> runStep("join the mesh", this::join))
-        // Load the cluster-wide policies before serving any call, because they override the local
-        // configuration.
-        .thenCompose(joined -> runStep("load the cluster-wide policies", this::syncPolicies))
-        .thenCompose(synced -> runStep("prepare the views", node::startViews))
-        .thenCompose(prepared -> runStep("start the hosted services", node.hosting()::hostPlanned))
-        .thenCompose(hosted -> runStep("wait for new views", node.views()::awaitShortBuilds))
-        .thenCompose(built -> startGuardian())
-        // Wait for the first health check results, so that a started node reports the actual health
-        // of its services.
-        .thenCompose(started -> runStep("run the health checks", node.health()::whenChecked))
-        .thenCompose(checked -> withBindTimeout(runStep("open the HTTP port", this::openIngress)))
-        .thenCompose(open -> runStep("warm up", awaitWarmUp))
-        .thenCompose(open -> runStep("announce readiness", this::publishReady))
-        // A node can call the topics that it hosts only after it has announced its readiness.
-        .thenCompose(confirmed -> startTopics())
-        .thenApply(subscribed -> becomeReady());
+        .thenCompose(joined -> runPhase(Phase.JOINED))
+        .thenCompose(done -> runPhase(Phase.HOSTING))
+        .thenCompose(done -> runPhase(Phase.HOSTED))
+        .thenCompose(done -> startGuardian())
+        .thenCompose(done -> runPhase(Phase.OPENING))
+        .thenCompose(done -> runStep("warm up", awaitWarmUp))
+        .thenCompose(done -> runStep("announce readiness", this::publishReady))
+        .thenCompose(done -> runPhase(Phase.ANNOUNCED))
+        .thenApply(done -> becomeReady());
+  }
+
+  private CompletionStage<?> runPhase(Phase phase) {
+    CompletionStage<?> all = CompletableFuture.completedFuture(Done.getInstance());
+    for (FeatureHooks.Step step : assembly.hooks().steps) {
+      if (step.phase() == phase) {
+        all =
+            all.thenCompose(
+                done -> runStep(step.name(), () -> step.action().get().thenRun(() -> {})));
+      }
+    }
+    return all;
   }
 
   private <T> CompletionStage<T> runStep(String name, Supplier<CompletionStage<T>> next) {
@@ -135,7 +135,7 @@ final class NodeStart {
     return next.get();
   }
 
-  private static <T> CompletionStage<T> withBindTimeout(CompletionStage<T> opened) {
+  static <T> CompletionStage<T> withBindTimeout(CompletionStage<T> opened) {
     return opened
         .thenApply(Function.identity())
         .toCompletableFuture()
@@ -184,13 +184,6 @@ final class NodeStart {
     return joined;
   }
 
-  private CompletionStage<Done> startTopics() {
-    NodeTopics topics = node.plan().topics();
-    return topics.isEmpty()
-        ? CompletableFuture.completedFuture(Done.getInstance())
-        : runStep("register the subscriptions", topics::start);
-  }
-
   private CompletionStage<Done> startGuardian() {
     var factory = node.plan().system().guardian();
     if (factory.isEmpty()) {
@@ -209,72 +202,13 @@ final class NodeStart {
         });
   }
 
-  private CompletionStage<Done> syncPolicies() {
-    return node.controller().catchUp(node.settings().policies().warnAfter());
-  }
-
-  /**
-   * Subscribes the endpoints and links to registry updates, registers the metric sources, and
-   * starts the background tasks.
-   */
-  private void wireComponents() {
-    Registry registry = node.membership().registry();
-    var unusedRoutes = registry.subscribe(node.endpoints()::accept);
-    var unusedLinks = registry.subscribe(node.links()::onRegistryChanged);
-    var unusedAuthorization = registry.subscribe(node.authorization()::onRegistryChanged);
-    node.metrics()
-        .sources()
-        .register(
-            MetricSource.INSTANCE_LOADS, () -> HostedServiceStatus.loads(node.host().status()));
-    node.metrics()
-        .sources()
-        .register(MetricSource.OUTLIERS, () -> node.outliers().stats(node.endpoints()));
-    node.metrics().sources().register(MetricSource.HEALTH_CHECKS, node.health()::stats);
-    node.metrics().sources().register(MetricSource.MIRRORS, node.clients()::mirrorCounts);
-    node.metrics().sources().register(MetricSource.HEDGES, node.clients().hedging()::stats);
-    node.metrics()
-        .sources()
-        .register(
-            MetricSource.INSTANCE_ATTRIBUTES,
-            () -> node.directory().instanceAttributes(registry.snapshot().self()));
-    node.metrics().sources().register(MetricSource.QUOTAS, node.clients()::quotaStats);
-    node.metrics().sources().register(MetricSource.CALLERS, node.clients()::callerStats);
-    node.metrics()
-        .sources()
-        .register(MetricSource.EXTERNAL_SERVICES, node.clients()::externalStats);
-    node.metrics().sources().register(MetricSource.SERVER_LIMITS, node.host()::limitStats);
-    node.metrics().sources().register(MetricSource.STATE, node.stateHealth()::snapshot);
-    node.metrics().sources().register(MetricSource.VITALS, node.vitals()::snapshot);
-    assembly.periodicTasks().start();
-    QuotaExchange.start(node.system(), registry::snapshot, node.quotas(), node.ticker());
-    node.outliers()
-        .onChange(
-            EvidenceExchange.start(
-                node.system(), registry::snapshot, node.evidence(), node.ticker()));
-  }
-
-  private CompletionStage<Done> openIngress() {
-    if (node.settings().ingress().port().isEmpty()) {
-      return CompletableFuture.completedFuture(Done.getInstance());
-    }
-    return IngressStart.open(node)
-        .thenApply(
-            ingress -> {
-              assembly.ports().setIngress(ingress);
-              node.metrics()
-                  .sources()
-                  .register(MetricSource.INGRESS_LIMITS, ingress::hardLimitUsage);
-              return Done.getInstance();
-            });
-  }
-
   private CompletionStage<Done> publishReady() {
     if (guardianEnded.toCompletableFuture().isCompletedExceptionally()) {
       currentStep = "run the guardian";
       return guardianEnded;
     }
     NodeDescriptor descriptor =
-        node.descriptor(assembly.ports().http().orElse(0), assembly.admin().port());
+        node.descriptor(node.ports().http().orElse(0), assembly.admin().port());
     return node.membership()
         .registry()
         .publish(entry -> HostedEntries.withReadyDescriptor(entry, descriptor))
@@ -282,7 +216,7 @@ final class NodeStart {
   }
 
   private Done becomeReady() {
-    OptionalInt http = assembly.ports().http();
+    OptionalInt http = node.ports().http();
     node.state().becomeReady();
     assembly.admin().markStarted();
     assembly.consulRegistrations().publish(http, assembly.admin()::notReadyReasons);

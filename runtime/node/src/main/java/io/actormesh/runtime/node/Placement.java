@@ -115,6 +115,10 @@ public final class Placement {
     return new Placement(single, weight, Collections.unmodifiableMap(newLabels));
   }
 
+  static Placement everywhereWith(Map<String, String> labels) {
+    return new Placement(false, 1, labels);
+  }
+
   static int requireWeight(int weight) {
     if (weight < 0 || weight > MAX_WEIGHT) {
       throw new IllegalArgumentException(

@@ -4,10 +4,9 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.instance.InstanceChange;
-import io.actormesh.runtime.node.keyed.KeyedServices;
-import io.actormesh.runtime.node.keyed.NodeDeduplication;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +26,7 @@ final class ServiceHosting {
   private final Registry registry;
   private final NodeClients clients;
   private final SingletonServices singletons;
-  private final KeyedServices keyed;
+  private final DurableParts durable;
   private final HostedHealth health;
   private final BooleanSupplier leaving;
   private final PlannedServices planned;
@@ -45,12 +44,12 @@ final class ServiceHosting {
       Registry registry,
       NodeClients clients,
       SingletonServices singletons,
-      KeyedServices keyed,
+      DurableParts durable,
       HostedHealth health,
       BooleanSupplier leaving) {
     this.health = health;
     this.singletons = singletons;
-    this.keyed = keyed;
+    this.durable = durable;
     this.plan = plan;
     this.host = host;
     this.registry = registry;
@@ -65,7 +64,7 @@ final class ServiceHosting {
    * the partitions of the keyed services have been allocated.
    */
   CompletionStage<Done> hostPlanned() {
-    return planned.host().thenCompose(hosted -> keyed.whenAllocated());
+    return planned.host().thenCompose(hosted -> durable.keyed.whenAllocated());
   }
 
   /** Returns the services that were declared when the node was built. */
@@ -80,7 +79,7 @@ final class ServiceHosting {
   <C> CompletionStage<Done> host(Hosting<C> hosting) {
     Findings findings = new Findings();
     NodePlan.register(hosting.contract(), plan.policies(), findings);
-    NodeDeduplication.check(hosting, plan.state(), findings);
+    NodeDeduplication.check(hosting.contract(), false, plan.state(), findings);
     findings.throwIfAny();
     requireNotHosted(hosting);
     ContractConflict.find(hosting, registry.snapshot())
@@ -106,7 +105,7 @@ final class ServiceHosting {
                   + service
                   + " (expected: not a singleton service; drain the node to move a singleton)"));
     }
-    if (keyed.isRegistered(service)) {
+    if (durable.keyed.isRegistered(service)) {
       return CompletableFuture.failedFuture(
           new IllegalArgumentException(
               "service: "
@@ -142,7 +141,12 @@ final class ServiceHosting {
     requireNotHosted(hosting);
     configureAttributes(hosting);
     if (hosting.keyed().isPresent()) {
-      return keyed.register(hosting, attributes);
+      String name = hosting.contract().name();
+      return durable.keyed.register(
+          durable.node.service(name).orElseThrow(),
+          labels -> attributes.setPartitionLabels(name, labels),
+          () -> registry.publish(attributes::applyTo),
+          () -> health.startChecks(name));
     }
     return hosting.placement().isSingle() ? singletons.registerCandidate(hosting) : spawn(hosting);
   }

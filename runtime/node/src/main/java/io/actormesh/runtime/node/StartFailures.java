@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.StartRejectedException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.util.List;
@@ -31,6 +32,9 @@ final class StartFailures {
     Throwable cause = unwrap(failure);
     if (cause instanceof StartException || cause instanceof ConfigurationException) {
       return (RuntimeException) cause;
+    }
+    if (cause instanceof StartRejectedException rejected) {
+      return new StartException(rejected.summary(), rejected.findings(), rejected.getCause());
     }
     if (isBindFailure(cause)) {
       return new StartException(

@@ -97,9 +97,14 @@ final class StartedParts {
 
   /** Registers a component whose stop action is synchronous. */
   <T> T add(String name, T part, Consumer<? super T> stop) {
+    return addSync(name, StopPhase.DEFAULT, part, stop);
+  }
+
+  /** Registers a component whose stop action is synchronous, and that stops in the given phase. */
+  <T> T addSync(String name, StopPhase phase, T part, Consumer<? super T> stop) {
     return add(
         name,
-        StopPhase.DEFAULT,
+        phase,
         part,
         started -> {
           stop.accept(started);

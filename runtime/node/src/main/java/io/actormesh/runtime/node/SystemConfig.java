@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
-import io.actormesh.runtime.node.keyed.KeyedServices;
+import io.actormesh.runtime.durable.partition.KeyedServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

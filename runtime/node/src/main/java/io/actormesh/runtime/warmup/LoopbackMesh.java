@@ -16,6 +16,7 @@ import io.actormesh.router.resilience.EjectionListener;
 import io.actormesh.router.resilience.OutlierDetector;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.instance.HostStreams;
 import io.actormesh.runtime.keyed.KeyedActors;

@@ -2,8 +2,8 @@ package io.actormesh.runtime.host.instance;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.host.instance.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
-import io.actormesh.runtime.host.service.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;

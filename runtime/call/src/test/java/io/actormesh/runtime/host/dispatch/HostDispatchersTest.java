@@ -9,7 +9,7 @@ import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.host.Probe.Command;
 import io.actormesh.runtime.host.Probe.Say;
-import io.actormesh.runtime.host.service.HostedServiceStatus;
+import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.netty.channel.EventLoop;

@@ -1,0 +1,136 @@
+package io.actormesh.runtime.durable;
+
+import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.entity.EntityServer;
+import io.actormesh.runtime.entity.LocalEntities;
+import io.actormesh.runtime.entity.StoredEntities;
+import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.PersistenceIds;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StateSerializer;
+import io.actormesh.runtime.state.StateStore;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares and monitors the database of a node's keyed services, and serves requests to list,
+ * inspect, passivate and erase their entities.
+ */
+public final class NodePersistence {
+
+  /** The maximum duration of the JIT warm-up of the database access code. */
+  private static final Duration MAX_WARM_UP = Duration.ofSeconds(10);
+
+  /**
+   * The time added to the warm-up duration to obtain its timeout. The first iterations can overrun
+   * the duration because they load classes.
+   */
+  private static final Duration WARM_UP_MARGIN = Duration.ofSeconds(10);
+
+  private final DurableNode node;
+  private final StoredDataAccess access;
+  private final NodeReminders reminders;
+  private final Executor blocking;
+  private final StateHealth health;
+  private @Nullable CompletionStage<Done> prepared;
+  private @Nullable EntityServer server;
+
+  /** Creates an instance without connecting to the database. */
+  public NodePersistence(
+      DurableNode node, Host host, StoredDataAccess access, NodeReminders reminders) {
+    this.node = node;
+    this.access = access;
+    this.reminders = reminders;
+    this.blocking = node.blocking();
+    this.health = new StateHealth(host::persistenceStats, reminders, node);
+  }
+
+  public NodeReminders reminders() {
+    return reminders;
+  }
+
+  public StateHealth health() {
+    return health;
+  }
+
+  /**
+   * Prepares the database tables, starts the database health checks and runs the warm-up. This is
+   * done only once per node. The returned stage fails if the schema is invalid, but not if the
+   * database is unreachable.
+   */
+  public synchronized CompletionStage<Done> prepare() {
+    if (prepared == null) {
+      prepared =
+          node.state()
+              .store()
+              .map(this::prepare)
+              .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
+    }
+    return prepared;
+  }
+
+  private CompletionStage<Done> prepare(StateStore store) {
+    StateSettings settings = node.settings().state();
+    return CompletableFuture.runAsync(() -> store.prepare(settings), blocking)
+        .thenCompose(tables -> health.start(() -> store.database(node.system(), settings)))
+        .thenCompose(
+            checked ->
+                health.notReadyReason().isEmpty()
+                    ? warmUp(store)
+                    : CompletableFuture.completedFuture(checked));
+  }
+
+  private CompletionStage<Done> warmUp(StateStore store) {
+    Duration duration = Collections.min(List.of(node.settings().warmUp(), MAX_WARM_UP));
+    return store
+        .warmUp(node.system(), node.settings().state(), duration)
+        .toCompletableFuture()
+        .completeOnTimeout(
+            Done.getInstance(), WARM_UP_MARGIN.plus(duration).toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Starts serving requests to list, inspect, passivate and erase the entities of a keyed service.
+   */
+  public synchronized void serveEntities(KeyedDefinition<?> service, PartitionOwnership ownership) {
+    if (server == null) {
+      server = EntityServer.start(node.system(), access);
+    }
+    server.add(
+        service.name(), new LocalEntities(ownership, () -> storedEntities(service), blocking));
+  }
+
+  private <C> StoredEntities storedEntities(KeyedDefinition<C> definition) {
+    String service = definition.name();
+    StateDatabase database =
+        health
+            .database()
+            .filter(any -> definition.stores())
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "Service "
+                            + service
+                            + " does not store state in the database configured in"
+                            + " actormesh.state"));
+    return new StoredEntities(
+        service,
+        key -> PersistenceIds.of(node.system(), () -> definition.behavior().apply(key)),
+        database,
+        new StateSerializer(node.state().types()),
+        reminders.store(service),
+        reminders.writes(),
+        type -> reminders.canDeliver(service, type),
+        blocking);
+  }
+}

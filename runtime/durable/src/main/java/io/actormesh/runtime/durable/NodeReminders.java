@@ -1,0 +1,159 @@
+package io.actormesh.runtime.durable;
+
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.reminder.MeshMarkers;
+import io.actormesh.runtime.reminder.OrderedWrites;
+import io.actormesh.runtime.reminder.ReminderSender;
+import io.actormesh.runtime.reminder.Reminders;
+import io.actormesh.runtime.reminder.StoredReminders;
+import io.actormesh.runtime.state.ReminderStore;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The reminders of the keyed services on this node. This class is thread-safe. */
+public final class NodeReminders {
+
+  private final DurableNode node;
+  private final InstantSource clock;
+  private final Executor blocking;
+  private final Optional<ReminderStore> store;
+  private final OrderedWrites writes;
+  private final CompletionStage<Void> closed;
+  private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
+
+  public NodeReminders(DurableNode node, InstantSource clock) {
+    this.node = node;
+    this.clock = clock;
+    this.blocking = node.blocking();
+    this.writes = new OrderedWrites(blocking);
+    this.store = node.state().store().map(backend -> backend.reminders(node.settings().state()));
+    this.closed =
+        store
+            .map(backend -> node.system().getWhenTerminated().thenRun(backend::close))
+            .orElseGet(CompletableFuture::allOf);
+  }
+
+  /**
+   * Returns a stage that completes when the store's connections have closed, which follows the
+   * termination of the actor system. The embedded database writes to its file until its last
+   * connection has closed.
+   */
+  public CompletionStage<Void> whenClosed() {
+    return closed;
+  }
+
+  /**
+   * Creates the {@link Reminders} instance that the entities of a service use to schedule
+   * reminders.
+   */
+  public <C> Reminders<C> of(ServiceContract<C> contract) {
+    return new StoredReminders<>(
+        contract,
+        keyed(contract).field(),
+        store(contract.name()),
+        writes,
+        clock,
+        node.system().ignoreRef());
+  }
+
+  ReminderStore store(String service) {
+    return store.orElseThrow(() -> remindersUnavailable(service));
+  }
+
+  OrderedWrites writes() {
+    return writes;
+  }
+
+  private KeyedDefinition<?> keyed(ServiceContract<?> contract) {
+    return node.service(contract.name())
+        .filter(KeyedDefinition::stores)
+        .orElseThrow(() -> remindersUnavailable(contract.name()));
+  }
+
+  private static IllegalStateException remindersUnavailable(String service) {
+    return new IllegalStateException(
+        "Reminders are not available for "
+            + service
+            + " (expected: Placement.keyed(...).storing(...) and a database configured in"
+            + " actormesh.state)");
+  }
+
+  /**
+   * Registers the sender of a service's reminders. The sender is active only while this node owns
+   * partition 0 of the service, so that a single node sends the reminders.
+   */
+  public <C> void addSender(
+      ServiceClient<C> client, KeyedDefinition<C> service, PartitionOwnership ownership) {
+    store
+        .filter(reminderStore -> service.stores())
+        .map(
+            reminderStore ->
+                new ReminderSender<>(
+                    client,
+                    service.field(),
+                    reminderStore,
+                    blocking,
+                    clock,
+                    ownership::holdsFirstPartition))
+        .ifPresent(sender -> senders.put(client.contract().name(), sender));
+  }
+
+  /** Starts sending the reminders that are due, without waiting for their delivery. */
+  public void sendDue() {
+    senders.values().forEach(ReminderSender::tick);
+  }
+
+  boolean canDeliver(String service, String type) {
+    ReminderSender<?> sender = senders.get(service);
+    return sender != null && sender.canDeliver(type);
+  }
+
+  /**
+   * Returns the number of overdue reminders by service. Only the services for which this node is
+   * the active sender are included. This method blocks.
+   */
+  Map<String, Long> countOverdue() {
+    return activeSenders()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().countOverdue()));
+  }
+
+  /**
+   * Returns a warning for each other mesh that runs the same service on the same database. Only the
+   * services for which this node is the active reminder sender are checked. This method blocks.
+   */
+  List<String> sharedDatabaseWarnings() {
+    String mesh = node.settings().cluster().name();
+    return activeSenders()
+        .map(Map.Entry::getKey)
+        .flatMap(
+            service ->
+                MeshMarkers.update(store(service), mesh, service, clock.millis()).stream()
+                    .map(other -> sharedDatabaseWarning(other, service)))
+        .toList();
+  }
+
+  private static String sharedDatabaseWarning(String otherMesh, String service) {
+    return String.format(
+        Locale.ROOT,
+        "The mesh '%s' also runs %s on this database, so reminders are sent twice and writes"
+            + " conflict. Give each mesh its own database or schema.",
+        otherMesh,
+        service);
+  }
+
+  private Stream<Map.Entry<String, ReminderSender<?>>> activeSenders() {
+    return senders.entrySet().stream().filter(entry -> entry.getValue().isActiveSender());
+  }
+}

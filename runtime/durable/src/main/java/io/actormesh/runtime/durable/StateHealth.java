@@ -1,0 +1,165 @@
+package io.actormesh.runtime.durable;
+
+import io.actormesh.runtime.reminder.ReminderSender;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.telemetry.PersistenceStats;
+import io.actormesh.runtime.telemetry.StateSnapshot;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the database periodically and reports problems with persistent actors and reminders
+ * through the readiness probe, warnings and metrics. This class is thread-safe.
+ *
+ * <p>A node is not ready until the first check succeeds, which halts the rollout of a release with
+ * incorrect database settings. A later outage causes only a warning. It affects all nodes equally,
+ * and failing their readiness probes would also take down the services that do not use the
+ * database.
+ */
+public final class StateHealth {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StateHealth.class);
+
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final int CHECKS_PER_REMINDER_CHECK = 5;
+
+  private final Supplier<List<PersistenceStats.Snapshot>> services;
+  private final NodeReminders reminders;
+  private final DurableNode node;
+  private volatile @Nullable StateDatabase database;
+  private volatile @Nullable String problem;
+  private volatile boolean hasSucceeded;
+  private volatile Map<String, Long> overdue = Map.of();
+  private volatile List<String> databaseWarnings = List.of();
+  private int checkCount;
+
+  StateHealth(
+      Supplier<List<PersistenceStats.Snapshot>> services,
+      NodeReminders reminders,
+      DurableNode node) {
+    this.services = services;
+    this.reminders = reminders;
+    this.node = node;
+  }
+
+  /**
+   * Starts checking a database. The stage completes after the first check, even if that check
+   * fails.
+   */
+  CompletionStage<Done> start(Supplier<StateDatabase> databaseFactory) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          StateDatabase opened = databaseFactory.get();
+          database = opened;
+          check(opened);
+          return Done.getInstance();
+        },
+        node.blocking());
+  }
+
+  /** Returns the database, or an empty value until {@link #start} has opened it. */
+  public Optional<StateDatabase> database() {
+    return Optional.ofNullable(database);
+  }
+
+  private void check(StateDatabase target) {
+    if (node.leaving().getAsBoolean()) {
+      return;
+    }
+    try {
+      target.check();
+      // The first checks are all complete, because the features start after the database is open.
+      if (checkCount < CHECKS_PER_REMINDER_CHECK || checkCount % CHECKS_PER_REMINDER_CHECK == 0) {
+        overdue = reminders.countOverdue();
+        updateDatabaseWarnings(
+            Stream.concat(reminders.sharedDatabaseWarnings().stream(), target.warnings().stream())
+                .toList());
+      }
+      checkCount++;
+      if (problem != null) {
+        LOG.info("The database is available again.");
+      }
+      problem = null;
+      hasSucceeded = true;
+    } catch (RuntimeException e) {
+      if (problem == null && !node.leaving().getAsBoolean()) {
+        LOG.warn("{}. Calls that use the database will fail until it recovers.", e.getMessage());
+      }
+      problem = e.getMessage();
+    }
+    node.timer().accept(INTERVAL, () -> node.blocking().execute(() -> check(target)));
+  }
+
+  private void updateDatabaseWarnings(List<String> latest) {
+    if (!latest.equals(databaseWarnings)) {
+      latest.forEach(LOG::warn);
+    }
+    databaseWarnings = latest;
+  }
+
+  /** Returns the reason why the node is not ready, if no database check has succeeded yet. */
+  public Optional<String> notReadyReason() {
+    return hasSucceeded ? Optional.empty() : Optional.ofNullable(problem);
+  }
+
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(databaseWarnings);
+    Optional.ofNullable(problem).ifPresent(warnings::add);
+    for (PersistenceStats.Snapshot stats : services.get()) {
+      String suffix = " of " + stats.service() + " in the last minute";
+      if (stats.writes().recentlyFailed()) {
+        warnings.add("Writes failed for actors" + suffix + ".");
+      }
+      if (stats.recoveries().recentlyFailed()) {
+        warnings.add(
+            "Recovery failed for actors" + suffix + ". See the log for the affected keys.");
+      }
+      if (stats.recentlySlow()) {
+        warnings.add(
+            "Writes took over "
+                + PersistenceStats.SLOW_WRITE_THRESHOLD.toSeconds()
+                + " s for actors"
+                + suffix
+                + ".");
+      }
+    }
+    overdue.forEach(
+        (service, count) -> {
+          if (count > 0) {
+            warnings.add(
+                String.format(
+                    Locale.ROOT,
+                    "%d reminders of %s have been due for over %d s. To list them, run 'meshctl"
+                        + " entities reminders %s'.",
+                    count,
+                    service,
+                    ReminderSender.OVERDUE_AFTER.toSeconds(),
+                    service));
+          }
+        });
+    return warnings;
+  }
+
+  public StateSnapshot snapshot() {
+    return new StateSnapshot(services.get(), database().map(this::snapshot), overdue);
+  }
+
+  private StateSnapshot.Database snapshot(StateDatabase opened) {
+    StateDatabase.PoolStats pool = opened.pool();
+    return new StateSnapshot.Database(
+        problem == null,
+        Map.of("active", pool.active(), "idle", pool.idle(), "waiting", pool.waiting()));
+  }
+}

@@ -1,0 +1,167 @@
+package io.actormesh.runtime.durable;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.codec.RoundTripWarnings;
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.contract.ContractException;
+import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.state.StateSerializer;
+import io.actormesh.runtime.state.StateStore;
+import io.actormesh.runtime.state.StoredTypeBinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.SerializerDetails;
+
+/**
+ * The persistence configuration of a node: the types that its entities store, and the state store.
+ *
+ * @param types the stored types, or an empty list if no service stores state
+ * @param store the state store, or an empty value if no store is needed or the application has
+ *     configured its own Pekko Persistence plugins
+ * @param writesTypes whether the mesh's serializer writes the types; otherwise, it only reads
+ *     values that it has written earlier
+ */
+public record StoredState(List<StoredType> types, Optional<StateStore> store, boolean writesTypes) {
+
+  private static final String JOURNAL_PLUGIN_KEY = "pekko.persistence.journal.plugin";
+
+  private static final String ADD_DEPENDENCY_FIX =
+      "Add <dependency><groupId>io.actormesh</groupId><artifactId>actormesh-state</artifactId>"
+          + "<version>(same version as actormesh-runtime)</version></dependency>";
+
+  /**
+   * Creates the persistence configuration of a node and adds any configuration errors to {@code
+   * findings}.
+   *
+   * @param byService the types that the node stores or reads, by service name
+   * @param hasViews whether the node declares a view, which needs the store even without stored
+   *     types
+   */
+  public static StoredState of(
+      Map<String, List<Class<?>>> byService,
+      boolean hasViews,
+      NodeSettings settings,
+      Config application,
+      Findings findings) {
+
+    List<StoredType> types = new ArrayList<>();
+    for (Map.Entry<String, List<Class<?>>> service : byService.entrySet()) {
+      try {
+        types.addAll(StoredType.of(service.getKey(), service.getValue()));
+      } catch (ContractException e) {
+        e.findings()
+            .forEach(
+                finding ->
+                    findings.add(
+                        Finding.error(
+                            "types stored by " + service.getKey(),
+                            finding.where(),
+                            finding.problem(),
+                            finding.fix())));
+      }
+    }
+    boolean hasCustomJournal =
+        application.hasPath(JOURNAL_PLUGIN_KEY)
+            && !application.getString(JOURNAL_PLUGIN_KEY).isEmpty();
+    boolean writesTypes = application.getString("actormesh.state.serializer").equals("actormesh");
+    if (hasCustomJournal && !types.isEmpty() && !settings.state().embedded()) {
+      findings.add(
+          Finding.warning(
+              "actormesh.state.url",
+              "",
+              "this setting is ignored, because " + JOURNAL_PLUGIN_KEY + " is set",
+              "Remove one of them. See docs/how-to/migrate-a-journal.md"));
+    }
+    if ((types.isEmpty() && !hasViews) || hasCustomJournal) {
+      return new StoredState(types, Optional.empty(), writesTypes);
+    }
+    Optional<StateStore> store = ServiceLoader.load(StateStore.class).findFirst();
+    check(store, settings, findings);
+    return new StoredState(types, store, writesTypes);
+  }
+
+  private static void check(Optional<StateStore> store, NodeSettings settings, Findings findings) {
+    if (store.isEmpty()) {
+      findings.add(
+          Finding.error(
+              "actormesh.state",
+              "",
+              "a service stores state, but the actormesh-state module is not on the classpath",
+              ADD_DEPENDENCY_FIX));
+      return;
+    }
+    if (settings.profile() == NodeSettings.Profile.PROD && settings.state().embedded()) {
+      findings.add(
+          Finding.error(
+              "actormesh.state.url",
+              "",
+              "is empty, but the prod profile does not allow the embedded database",
+              "Set it (MESH_STATE_URL) to a database that all nodes share, such as"
+                  + " jdbc:postgresql://db:5432/shop"));
+    }
+    for (String problem : store.get().validate(settings.state())) {
+      findings.add(Finding.error("actormesh.state.url", "", problem, ""));
+    }
+  }
+
+  /** Returns whether another service stores a class that this service stores. */
+  public boolean sharesTypes(String service) {
+    return types.stream()
+        .filter(type -> type.service().equals(service))
+        .anyMatch(
+            type ->
+                types.stream()
+                    .anyMatch(other -> !other.service().equals(service) && overlap(type, other)));
+  }
+
+  private static boolean overlap(StoredType a, StoredType b) {
+    Class<?> first = a.shape().rawType();
+    Class<?> second = b.shape().rawType();
+    return first.isAssignableFrom(second) || second.isAssignableFrom(first);
+  }
+
+  /** Returns whether the state is stored in an embedded database, which other nodes cannot read. */
+  public boolean isNodeLocal(NodeSettings settings) {
+    return store.isPresent() && settings.state().embedded();
+  }
+
+  /** Returns the settings of the persistence plugins, which are empty if there is no store. */
+  public Config persistenceConfig(NodeSettings settings) {
+    return store
+        .map(stateStore -> stateStore.persistenceConfig(settings.state()))
+        .orElseGet(ConfigFactory::empty);
+  }
+
+  /** Returns the serializer of the stored types, or empty if there are none. */
+  public Optional<SerializerDetails> serializer(ExtendedActorSystem system) {
+    if (types.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Class<?>> classes = new ArrayList<>();
+    if (writesTypes) {
+      types.forEach(type -> classes.add(type.shape().rawType()));
+    }
+    return Optional.of(
+        SerializerDetails.create(
+            "actormesh-state", new StoredTypeBinding(system, new StateSerializer(types)), classes));
+  }
+
+  /** Warns of the stored types whose values would not come back as they were written. */
+  public void checkRoundTrips(Findings findings) {
+    for (StoredType type : writesTypes ? types : List.<StoredType>of()) {
+      RoundTripWarnings.ofStored(type.shape())
+          .forEach(
+              warning ->
+                  findings.add(
+                      Finding.warning(
+                          type.service(), "storing", warning.problem(), warning.fix())));
+    }
+  }
+}

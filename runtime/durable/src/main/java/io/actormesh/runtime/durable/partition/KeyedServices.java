@@ -1,0 +1,409 @@
+package io.actormesh.runtime.durable.partition;
+
+import static com.typesafe.config.ConfigValueFactory.fromAnyRef;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.EntryConfirmation;
+import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.NodeState;
+import io.actormesh.membership.Registry;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.cluster.Membership;
+import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.pekko.PekkoDefaults;
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.durable.DurableNode;
+import io.actormesh.runtime.durable.NodeDeduplication;
+import io.actormesh.runtime.durable.NodePersistence;
+import io.actormesh.runtime.events.consumer.NodeConsumers;
+import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.keyed.KeyedActors;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.keyed.KeyedSettings;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.state.StoringService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.ClusterSharding;
+import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.ShardRegion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keyed services that this node hosts. Pekko Cluster Sharding is used only to assign partition
+ * numbers to nodes. Calls bypass sharding and are sent directly to the node that owns the key's
+ * partition.
+ */
+public final class KeyedServices {
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeyedServices.class);
+
+  private static final String ROLE_PREFIX = "actormesh-keyed-";
+
+  /**
+   * The dispatcher of the partition actors. It is separate from the application's dispatchers, so
+   * that partitions can move even when those are saturated.
+   */
+  private static final String DISPATCHER = "pekko.actor.internal-dispatcher";
+
+  /** The maximum time that a starting node waits for all partitions to be allocated. */
+  private static final Duration ALLOCATION_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * Overrides of Pekko's sharding settings. The retry intervals rarely take effect, because nodes
+   * announce and request partition moves explicitly. The coordinator state is replicated to a
+   * simple majority of the nodes. Pekko's default quorum is larger and would include every node of
+   * a small cluster, even a slow or crashed node.
+   */
+  private static final Config SHARDING_OVERRIDES =
+      ConfigFactory.parseString(
+          """
+          retry-interval = 500ms
+          coordinator-failure-backoff = 100ms
+          coordinator-state { write-majority-plus = 0, read-majority-plus = 0 }
+          """);
+
+  private final DurableNode node;
+  private final Host host;
+  private final Membership membership;
+  private final Clients clients;
+  private final NodePersistence persistence;
+  private final NodeDeduplication deduplication;
+  private final NodeConsumers consumers;
+
+  private final MajorityLease lease;
+  private final Map<String, KeyedService> services = new ConcurrentHashMap<>();
+  private final AtomicBoolean watching = new AtomicBoolean();
+
+  public KeyedServices(
+      DurableNode node,
+      Host host,
+      Membership membership,
+      Clients clients,
+      NodePersistence persistence,
+      NodeDeduplication deduplication,
+      NodeConsumers consumers) {
+    this.node = node;
+    this.host = host;
+    this.membership = membership;
+    this.clients = clients;
+
+    this.persistence = persistence;
+    this.deduplication = deduplication;
+    this.consumers = consumers;
+
+    this.lease = membership.lease();
+  }
+
+  /** Returns the cluster role of the nodes that may hold partitions of the service. */
+  public static String role(String service) {
+    return ROLE_PREFIX + service;
+  }
+
+  public boolean isRegistered(String service) {
+    return services.containsKey(service);
+  }
+
+  /**
+   * Registers a service, so that its partitions can be allocated to this node. Use {@link
+   * #whenAllocated} to wait for the allocation.
+   *
+   * @param labels receives the supplier of the labels of the service's instance
+   * @param publish publishes the current labels
+   * @param onHosted runs when the service accepts calls, before it receives partitions
+   */
+  public <C> CompletionStage<Done> register(
+      KeyedDefinition<C> definition,
+      Consumer<Supplier<Map<String, String>>> labels,
+      Supplier<CompletionStage<EntryConfirmation>> publish,
+      Runnable onHosted) {
+    String name = definition.name();
+    ServiceContract<C> contract = definition.contract();
+    PartitionOwnership ownership =
+        new PartitionOwnership(
+            definition.field(),
+            settings(contract),
+            lease::isHeld,
+            definition.stores() && node.state().isNodeLocal(node.settings()));
+    Registry registry = membership.registry();
+    LocalPartitions local =
+        new LocalPartitions(
+            name,
+            ownership,
+            new LocalPartitions.Node(
+                registry::snapshot,
+                publish,
+                () -> node.settings().drain().timeout(),
+                node.timer(),
+                lease.expiresBeforeRemoval()));
+    var unusedRegistrySubscription = registry.subscribe(local::update);
+    KeyedService service = new KeyedService(name, local);
+    services.put(name, service);
+    persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
+    persistence.serveEntities(definition, ownership);
+    labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
+    watch();
+    Executor blocking = node.blocking();
+    return CompletableFuture.runAsync(
+            () -> KeyedCompatibilityCheck.check(name, ownership.partitions(), registry.snapshot()),
+            blocking)
+        .thenCompose(checked -> persistence.prepare())
+        .thenCompose(
+            prepared ->
+                consumers.onServiceStarting(
+                    definition, ownership, persistence.health().database(), publish::get))
+        .thenCompose(prepared -> deduplication.prepare(contract, factory(name, definition.probe())))
+        .thenCompose(
+            deduplicated ->
+                KeyedActors.host(
+                    host,
+                    contract,
+                    ownership,
+                    factory(name, definition.behavior()),
+                    deduplicated.orElse(null)))
+        .thenApplyAsync(
+            hosted -> {
+              KeyedCompatibilityCheck.check(
+                  name, ownership.partitions(), membership.registry().snapshot());
+              onHosted.run();
+              startSharding(name, service);
+              return Done.getInstance();
+            },
+            blocking);
+  }
+
+  private Map<String, String> labels(String service, LocalPartitions local) {
+    Map<String, String> labels = new HashMap<>(local.labels());
+    labels.putAll(consumers.labels(service));
+    return labels;
+  }
+
+  private void startSharding(String name, KeyedService service) {
+    ActorRef region = startRegion(name, service);
+    service.onRegionStarted(region);
+    restartAfterCrashes(name);
+    RegionRegistration.await(
+        region,
+        ALLOCATION_TIMEOUT,
+        node.timer(),
+        () -> {
+          service.onRegionRegistered();
+          service.startMissing(membership.registry().snapshot(), false);
+        });
+  }
+
+  /**
+   * Returns a stage that completes when all partitions of all registered services have been
+   * allocated. The stage also completes after a timeout, so that a node can start even if some
+   * partitions cannot be allocated.
+   */
+  public CompletionStage<Done> whenAllocated() {
+    CompletableFuture<?>[] allocations =
+        services.values().stream()
+            .map(service -> service.whenAllocated().toCompletableFuture())
+            .toArray(CompletableFuture[]::new);
+    return CompletableFuture.allOf(allocations)
+        .thenApply(all -> Done.getInstance())
+        .completeOnTimeout(
+            Done.getInstance(), ALLOCATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private <C> Function<String, Behavior<C>> factory(
+      String service, Function<String, Behavior<C>> behavior) {
+    return node.state().sharesTypes(service) ? behavior.andThen(StoringService::wrap) : behavior;
+  }
+
+  /** Returns the settings of a service. The entities of a topic are passivated early. */
+  private KeyedSettings settings(ServiceContract<?> contract) {
+    KeyedSettings all = settings();
+    return contract.protocol().equals(TopicProtocol.Command.class)
+        ? new KeyedSettings(
+            all.partitions(), TopicProtocol.IDLE_AFTER, all.maxActors(), all.callsPerKey())
+        : all;
+  }
+
+  private KeyedSettings settings() {
+    Config keyed = node.application().getConfig("actormesh.keyed");
+    return new KeyedSettings(
+        keyed.getInt("partitions"),
+        keyed.getDuration("idle-after"),
+        keyed.getInt("max-actors"),
+        keyed.getInt("calls-per-key"));
+  }
+
+  /** Starts the shard region of a service. Blocks until Pekko has started its sharding actors. */
+  private ActorRef startRegion(String name, KeyedService service) {
+    Config sharding = PekkoDefaults.section(node.application(), "pekko.cluster.sharding");
+    MoveLimit limit = new MoveLimit(settings().partitions(), node.settings().drain().timeout());
+    Config overrides =
+        SHARDING_OVERRIDES.withValue(
+            "rebalance-interval", fromAnyRef(PartitionAllocation.REBALANCE_INTERVAL));
+    ClusterShardingSettings settings =
+        ClusterShardingSettings.create(overrides.withFallback(sharding))
+            .withRole(role(name))
+            .withNoPassivationStrategy();
+    if (lease.expiresBeforeRemoval()) {
+      // Take over the shard coordinator of a removed node without a safety delay. This is safe
+      // because a node's majority lease expires, which stops its entities, before the node is
+      // removed.
+      settings =
+          settings.withCoordinatorSingletonSettings(
+              settings
+                  .coordinatorSingletonSettings()
+                  .withRemovalMargin(
+                      scala.jdk.javaapi.DurationConverters.toScala(Duration.ofMillis(1))));
+    }
+    ClusterSharding clusterSharding = ClusterSharding.get(node.system().classicSystem());
+    return clusterSharding.start(
+        role(name),
+        Adapter.props(() -> PartitionPlace.create(service)).withDispatcher(DISPATCHER),
+        settings,
+        new PartitionExtractor(),
+        new PartitionAllocation(
+            limit,
+            this::state,
+            () -> service.countUnsettled(membership.registry().snapshot()),
+            Ticker.system()),
+        PartitionPlace.Stop.NOW);
+  }
+
+  /**
+   * Returns the state of the node that runs a shard region. An unreachable or unknown node is
+   * reported as {@code STARTING}.
+   */
+  private NodeState state(ActorRef region) {
+    Address address = region.path().address();
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    String hostPort =
+        address.hasLocalScope()
+            ? snapshot.self().address()
+            : address.host().get() + ":" + address.port().get();
+    return snapshot.entries().values().stream()
+        .filter(entry -> entry.id().address().equals(hostPort))
+        .filter(entry -> !snapshot.unreachable().contains(entry.id()))
+        .map(NodeEntry::state)
+        .findAny()
+        .orElse(NodeState.STARTING);
+  }
+
+  /** Maps each partition to a shard that contains a single entity. */
+  private static final class PartitionExtractor implements ShardRegion.MessageExtractor {
+    @Override
+    public String entityId(Object message) {
+      return Integer.toString(((PartitionPlace.Start) message).partition());
+    }
+
+    @Override
+    public Object entityMessage(Object message) {
+      return message;
+    }
+
+    @Override
+    public String shardId(Object message) {
+      return entityId(message);
+    }
+  }
+
+  private void watch() {
+    if (!watching.compareAndSet(false, true)) {
+      return;
+    }
+    var unusedRegistrySubscription =
+        membership.registry().subscribe(snapshot -> startMissing(snapshot, true));
+    var unusedLeaseSubscription = lease.subscribe(this::onLeaseChanged);
+    poll();
+  }
+
+  /**
+   * Restarts the shard coordinator when a node that owns partitions crashes, so that those
+   * partitions are reallocated immediately. This is done only if a node's majority lease is
+   * guaranteed to expire before its removal, because its entities could otherwise still be running.
+   */
+  private void restartAfterCrashes(String service) {
+    if (lease.expiresBeforeRemoval()) {
+      ShardCoordinatorRestart restart = new ShardCoordinatorRestart(node.system(), role(service));
+      var unusedRegistrySubscription =
+          membership
+              .registry()
+              .subscribe(new PartitionOwnerCrashDetector(service, restart::run)::update);
+    }
+  }
+
+  private void poll() {
+    startMissing(membership.registry().snapshot(), false);
+    persistence.reminders().sendDue();
+    node.timer().accept(POLL_INTERVAL, this::poll);
+  }
+
+  private void startMissing(RegistrySnapshot snapshot, boolean onlyNew) {
+    services.values().forEach(service -> service.startMissing(snapshot, onlyNew));
+  }
+
+  private void onLeaseChanged(LeaseStatus leaseState) {
+    boolean anyServed = services.values().stream().anyMatch(service -> service.local().anyServed());
+    if (anyServed && leaseState instanceof LeaseStatus.Lost lost) {
+      LOG.warn(
+          "Stopping keyed services within {} ms: this node was removed or is unreachable from a"
+              + " majority of the cluster, so its partitions may be reassigned to other nodes",
+          lost.within().toMillis());
+      services
+          .values()
+          .forEach(service -> service.local().ownership().stopAllEntities(lost.within()));
+    }
+  }
+
+  /**
+   * Stops all entities immediately. Called when this node has been removed from the cluster,
+   * because other nodes may already be taking over its partitions.
+   */
+  public void stopImmediately() {
+    services
+        .values()
+        .forEach(service -> service.local().ownership().stopAllEntities(Duration.ZERO));
+  }
+
+  /**
+   * Hands off all partitions to other nodes. This node serves each partition until it has moved.
+   *
+   * @return a stage that completes when the handoff has finished or the timeout has expired
+   */
+  public CompletionStage<Done> handOff(Duration timeout) {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    CompletableFuture<?>[] moves =
+        services.values().stream()
+            .map(service -> service.handOff(snapshot, timeout).toCompletableFuture())
+            .toArray(CompletableFuture[]::new);
+    return CompletableFuture.allOf(moves).thenApply(ignored -> Done.getInstance());
+  }
+
+  /**
+   * Stops the shard regions that have nothing left to hand off. Called after the host has drained.
+   */
+  public void onDrained() {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    services.values().forEach(service -> service.onDrained(snapshot));
+  }
+}

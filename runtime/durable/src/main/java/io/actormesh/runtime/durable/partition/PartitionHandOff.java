@@ -1,0 +1,203 @@
+package io.actormesh.runtime.durable.partition;
+
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.router.keyed.MovingPartitions;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import org.apache.pekko.Done;
+
+/**
+ * The handoff protocol, which keeps a partition available while Cluster Sharding reallocates it.
+ * The old owner publishes an <em>offer</em>, which marks the partition as outgoing, and keeps
+ * serving the partition. The new owner claims the partition by publishing it as incoming. The old
+ * owner then stops its entities and withdraws the offer, and the new owner starts serving. This
+ * class is thread-safe.
+ *
+ * <p>Two rules guarantee that a key never has two entities. First, a node starts serving a
+ * partition only if the partition is allocated to that node and no node has an offer for it.
+ * Second, a partition can be reallocated only after its entities have stopped or all nodes have
+ * confirmed the offer.
+ */
+final class PartitionHandOff {
+
+  /** The component that serves partitions on this node. Its methods must not block. */
+  interface Holder {
+
+    void hold(int partition);
+
+    /**
+     * Starts buffering calls for a partition that this node will serve as soon as the previous
+     * owner has released it.
+     */
+    void expect(int partition);
+
+    /** Releases a partition and returns a stage that completes when its entities have stopped. */
+    CompletionStage<Done> release(int partition);
+
+    /** Publishes the current partition state to the other nodes. */
+    void onChanged();
+  }
+
+  /**
+   * The time after which a handoff offer expires if no new owner has claimed the partition. The
+   * registry then shows the partition as unallocated, which causes all nodes to request its
+   * allocation.
+   */
+  private static final Duration OFFER_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * The delay before this node announces that it is releasing a partition. If the entities stop
+   * within this time, only the completed release is announced, which saves a registry update. Calls
+   * to the partition are rejected in the meantime.
+   */
+  private static final Duration RELEASE_ANNOUNCEMENT_DELAY = Duration.ofMillis(50);
+
+  private static final class Offer {
+    final CompletableFuture<Done> released = new CompletableFuture<>();
+
+    /** Whether Cluster Sharding may reallocate the partition, so that a new owner can claim it. */
+    boolean open;
+
+    boolean releasing;
+  }
+
+  private final Holder holder;
+  private final BiConsumer<Duration, Runnable> timer;
+  private final PeerMoves peers;
+  private final Map<Integer, Offer> offers = new HashMap<>();
+  private final BitSet incoming = new BitSet();
+
+  PartitionHandOff(String service, Holder holder, BiConsumer<Duration, Runnable> timer) {
+    this.holder = holder;
+    this.timer = timer;
+    this.peers = new PeerMoves(service);
+  }
+
+  /**
+   * Returns the partitions that are moving to or from this node, for publication in the registry.
+   */
+  synchronized MovingPartitions moving() {
+    BitSet offered = new BitSet();
+    offers.keySet().forEach(offered::set);
+    return new MovingPartitions(offered, (BitSet) incoming.clone());
+  }
+
+  /**
+   * Applies a registry snapshot. Must be called before this node confirms the snapshot's changes to
+   * other nodes, because they rely on the confirmation to hand off partitions safely.
+   */
+  synchronized void update(RegistrySnapshot snapshot) {
+    peers.update(snapshot);
+    Map.copyOf(offers)
+        .forEach(
+            (partition, offer) -> {
+              if (offer.open && peers.isIncoming(partition)) {
+                release(partition, offer);
+              }
+            });
+    if (acquireReleased()) {
+      holder.onChanged();
+    }
+  }
+
+  /** Handles the allocation of a partition to this node. */
+  synchronized void onAllocated(int partition) {
+    Offer localOffer = offers.get(partition);
+    if (localOffer != null && !localOffer.releasing) {
+      // The partition was allocated back to this node, so the offer is canceled and the entities
+      // keep running.
+      offers.remove(partition);
+    }
+    incoming.set(partition);
+    holder.expect(partition);
+    boolean unused = acquireReleased();
+    holder.onChanged();
+  }
+
+  private boolean acquireReleased() {
+    int[] available =
+        incoming.stream()
+            .filter(candidate -> !offers.containsKey(candidate) && !peers.isOutgoing(candidate))
+            .toArray();
+    for (int partition : available) {
+      incoming.clear(partition);
+      holder.hold(partition);
+    }
+    return available.length > 0;
+  }
+
+  /**
+   * Returns whether this node has started serving a partition that was allocated to it, as opposed
+   * to waiting for the previous owner to release the partition.
+   */
+  synchronized boolean isServing(int partition) {
+    return !incoming.get(partition);
+  }
+
+  /**
+   * Records a handoff offer for a partition that is about to move away from this node. The caller
+   * must publish the offer in the registry.
+   */
+  synchronized void offer(int partition) {
+    offers.putIfAbsent(partition, new Offer());
+  }
+
+  /**
+   * Allows the new owner to claim an offered partition. Called after all nodes have confirmed the
+   * offer, just before Cluster Sharding reallocates the partition.
+   */
+  synchronized void open(int partition) {
+    Offer offer = offers.get(partition);
+    if (offer != null) {
+      offer.open = true;
+      timer.accept(OFFER_TIMEOUT, () -> expire(partition, offer));
+    }
+  }
+
+  private synchronized void expire(int partition, Offer offer) {
+    if (offer.equals(offers.get(partition))) {
+      release(partition, offer);
+    }
+  }
+
+  /**
+   * Releases a partition without waiting for a new owner to claim it. The stage completes when the
+   * partition's entities have stopped.
+   */
+  synchronized CompletionStage<Done> release(int partition) {
+    incoming.clear(partition);
+    Offer offer = offers.get(partition);
+    if (offer != null) {
+      release(partition, offer);
+    }
+    CompletionStage<Done> released = offer == null ? holder.release(partition) : offer.released;
+    holder.onChanged();
+    return released;
+  }
+
+  private void release(int partition, Offer offer) {
+    if (!offer.releasing) {
+      offer.releasing = true;
+      var unused = holder.release(partition).thenRun(() -> onReleased(partition, offer));
+      timer.accept(RELEASE_ANNOUNCEMENT_DELAY, () -> announceIfPending(offer.released));
+    }
+  }
+
+  private void announceIfPending(CompletableFuture<Done> released) {
+    if (!released.isDone()) {
+      holder.onChanged();
+    }
+  }
+
+  private synchronized void onReleased(int partition, Offer offer) {
+    offers.remove(partition);
+    boolean unused = acquireReleased();
+    holder.onChanged();
+    offer.released.complete(Done.getInstance());
+  }
+}

@@ -1,0 +1,70 @@
+package io.actormesh.runtime.durable.partition;
+
+import io.actormesh.membership.EntryConfirmation;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.NodeState;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceInstance;
+import io.actormesh.router.keyed.MovingPartitions;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tracks which partitions of a keyed service are moving to or from other nodes, according to the
+ * registry. This class is not thread-safe.
+ */
+final class PeerMoves {
+
+  private final String service;
+  private final Map<NodeId, MovingPartitions> byNode = new HashMap<>();
+
+  PeerMoves(String service) {
+    this.service = service;
+  }
+
+  /** Applies a registry snapshot. Must be called for every snapshot, in order. */
+  void update(RegistrySnapshot snapshot) {
+    byNode.keySet().removeIf(node -> !isShuttingDown(node, snapshot));
+    for (ServiceInstance instance : snapshot.instances(service)) {
+      if (!instance.nodeId().equals(snapshot.self())) {
+        byNode.put(instance.nodeId(), MovingPartitions.of(instance.instance().labels()));
+      }
+    }
+  }
+
+  /**
+   * Returns whether a node is draining or leaving. Such a node removes its service instance from
+   * the registry while its entities may still be running. The partition moves that it last
+   * published must therefore be retained until the node is removed from the cluster.
+   */
+  private static boolean isShuttingDown(NodeId node, RegistrySnapshot snapshot) {
+    return snapshot.leaving().contains(node)
+        || snapshot.entry(node).filter(entry -> entry.state() == NodeState.DRAINING).isPresent();
+  }
+
+  /**
+   * Returns whether every node that could receive a partition has confirmed this node's registry
+   * update.
+   */
+  static boolean confirmedByAll(
+      String service, EntryConfirmation confirmation, RegistrySnapshot snapshot) {
+    // A cluster member without a registry entry is missed by the iteration below, so also require
+    // that no member is unconfirmed or unreachable.
+    return confirmation.isComplete()
+        && snapshot.unreachable().isEmpty()
+        && snapshot.entries().values().stream()
+            .filter(
+                entry ->
+                    !snapshot.leaving().contains(entry.id())
+                        || entry.services().containsKey(service))
+            .allMatch(entry -> confirmation.confirmedBy().contains(entry.id()));
+  }
+
+  boolean isOutgoing(int partition) {
+    return byNode.values().stream().anyMatch(moving -> moving.outgoing().get(partition));
+  }
+
+  boolean isIncoming(int partition) {
+    return byNode.values().stream().anyMatch(moving -> moving.incoming().get(partition));
+  }
+}

@@ -1,0 +1,161 @@
+package io.actormesh.runtime.events.consumer;
+
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.events.ConsumerChange;
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.state.ConsumerBacklog;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.PendingKey;
+import io.actormesh.runtime.state.RegisteredConsumer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of {@link io.actormesh.runtime.events.Consumers} that use the database. All
+ * methods block.
+ *
+ * @param stores supplies the store, or empty if this node has no database that supports consumers
+ */
+record ConsumerOperations(
+    Supplier<Optional<ConsumerStore>> stores, Supplier<RegistrySnapshot> registry) {
+
+  List<ConsumerStatus> status() {
+    return stores.get().map(ConsumerStore::consumers).orElse(List.of()).stream()
+        .map(this::status)
+        .toList();
+  }
+
+  private ConsumerStatus status(RegisteredConsumer consumer) {
+    ConsumerBacklog backlog = store().backlog(consumer);
+    ConsumerHosts hosts = hosts(consumer);
+    return new ConsumerStatus(
+        consumer.name(),
+        consumer.source().service(),
+        backlog.events(),
+        backlog.oldest().orElse(null),
+        backlog.failingKeys(),
+        hosts.runningOn(),
+        hosts.missingOn(),
+        store().paused().contains(consumer.id()));
+  }
+
+  /**
+   * Returns the names of the consumers that have pending events or an incomplete registration.
+   *
+   * @param local the names of this node's consumers, which may not be registered yet
+   */
+  Set<String> behind(Set<String> local) {
+    Set<String> names = new TreeSet<>(local);
+    for (RegisteredConsumer each : stores.get().map(ConsumerStore::consumers).orElse(List.of())) {
+      BitSet all = new BitSet();
+      all.set(0, each.source().partitions());
+      if (each.active() && store().pendingPartitions(each, all).isEmpty()) {
+        names.remove(each.name());
+      } else {
+        names.add(each.name());
+      }
+    }
+    return names;
+  }
+
+  List<ParkedKey> parked(String name, String after, int limit) {
+    RegisteredConsumer consumer = require(name);
+    return store().failingKeys(consumer, after, limit).stream()
+        .flatMap(key -> key.failure().map(failure -> parked(key, failure)).stream())
+        .toList();
+  }
+
+  private static ParkedKey parked(PendingKey key, DeliveryFailure failure) {
+    return new ParkedKey(
+        key.key(),
+        failure.sequenceNumber(),
+        failure.attempts(),
+        failure.nextAttempt(),
+        failure.error());
+  }
+
+  int retry(String name, @Nullable String key) {
+    RegisteredConsumer consumer = require(name);
+    if (key == null) {
+      return store().retryAll(consumer);
+    }
+    return store().retry(consumer, key) ? 1 : 0;
+  }
+
+  boolean skip(String name, String key, long sequenceNumber) {
+    RegisteredConsumer consumer = require(name);
+    boolean parked =
+        Optional.ofNullable(store().firstPending(consumer, List.of(key)).get(key))
+            .filter(pending -> pending.first() == sequenceNumber)
+            .flatMap(PendingKey::failure)
+            .isPresent();
+    return parked && store().skip(consumer, key, sequenceNumber) > 0;
+  }
+
+  int change(String name, ConsumerChange change, String key, long sequenceNumber) {
+    RegisteredConsumer consumer = require(name);
+    List<String> outdated = ConsumerHosts.outdated(registry.get(), consumer.source().service());
+    if (change != ConsumerChange.RESUME && !outdated.isEmpty()) {
+      throw new IllegalArgumentException(
+          "The nodes "
+              + outdated
+              + " run a release that would ignore this change. Update them first");
+    }
+    return switch (change) {
+      case PAUSE, RESUME -> {
+        store().setPaused(consumer, change == ConsumerChange.PAUSE);
+        yield 0;
+      }
+      case REEVALUATE -> store().reevaluate(consumer, key) ? 1 : 0;
+      case REDELIVER -> redeliver(consumer, key, sequenceNumber);
+    };
+  }
+
+  private int redeliver(RegisteredConsumer consumer, String key, long from) {
+    // A running delivery could overtake the added events, or acknowledge them.
+    if (!consumer.active() || !store().paused().contains(consumer.id())) {
+      throw new IllegalArgumentException(
+          "A redelivery requires a paused consumer whose registration is complete. First run"
+              + " 'meshctl consumers pause "
+              + consumer.name()
+              + "'");
+    }
+    return (int) Math.min(Integer.MAX_VALUE, store().redeliver(consumer, key, from));
+  }
+
+  void remove(String name) {
+    List<String> nodes = hosts(require(name)).runningOn();
+    if (!nodes.isEmpty()) {
+      throw new IllegalStateException(
+          "The consumer '"
+              + name
+              + "' still runs on "
+              + String.join(", ", nodes)
+              + ". Remove its declaration from these nodes first");
+    }
+    var unusedRetired = store().retire(name);
+  }
+
+  private ConsumerHosts hosts(RegisteredConsumer consumer) {
+    return ConsumerHosts.of(registry.get(), consumer.source().service(), consumer.name());
+  }
+
+  private RegisteredConsumer require(String name) {
+    return stores
+        .get()
+        .flatMap(store -> store.find(name))
+        .orElseThrow(
+            () -> new IllegalArgumentException("The consumer '" + name + "' is not registered"));
+  }
+
+  private ConsumerStore store() {
+    return stores.get().orElseThrow();
+  }
+}

@@ -1,0 +1,278 @@
+package io.actormesh.runtime.events.consumer;
+
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
+import io.actormesh.membership.Registry;
+import io.actormesh.runtime.config.StartRejectedException;
+import io.actormesh.runtime.events.ConsumerChange;
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.ConsumerStats;
+import io.actormesh.runtime.events.ConsumerStatus;
+import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.events.ParkedKey;
+import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.StateDatabase;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The event consumers of a node. Thread-safe. */
+public final class NodeConsumers implements Consumers {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeConsumers.class);
+
+  /** The maximum time for which a stopping consumer waits for its deliveries in flight. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ActorSystem<?> system;
+
+  private final DeliveryEnvironment environment;
+  private final Executor blocking;
+  private final ConsumerSources sources;
+  private final PrefixOverlap overlap;
+  private final Map<String, LocalConsumer> consumers = new ConcurrentSkipListMap<>();
+  private final ConsumerWatch watch;
+  private final ConsumerOperations operations;
+
+  /**
+   * The first registration attempts of the consumers that were added before their source started.
+   */
+  private final Map<LocalConsumer, CompletableFuture<?>> starting = new ConcurrentHashMap<>();
+
+  private volatile Optional<ConsumerStore> store = Optional.empty();
+  private volatile Runnable publishLabels = () -> {};
+  private volatile boolean closed;
+
+  /** Creates an instance without consumers. An added consumer starts together with its source. */
+  public NodeConsumers(
+      ActorSystem<?> system,
+      List<KeyedDefinition<?>> services,
+      Registry registry,
+      DeliveryEnvironment environment) {
+    this.system = system;
+
+    this.environment = environment;
+    this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    List<KeyedDefinition<?>> storing = services.stream().filter(KeyedDefinition::stores).toList();
+    this.sources = new ConsumerSources(storing);
+    this.overlap = new PrefixOverlap(system, storing);
+    this.watch =
+        new ConsumerWatch(
+            consumers,
+            sources::hasStarted,
+            (delay, task) -> environment.timer().accept(delay, () -> blocking.execute(task)));
+    this.operations = new ConsumerOperations(() -> store, registry::snapshot);
+  }
+
+  /**
+   * Registers the consumers of a keyed service, before the service accepts calls on this node.
+   *
+   * @param publish publishes the {@link #labels} of this node's services
+   * @return a stage that fails if a consumer is invalid, but not if the database is unreachable
+   */
+  public CompletionStage<?> onServiceStarting(
+      KeyedDefinition<?> definition,
+      PartitionOwnership ownership,
+      Optional<StateDatabase> database,
+      Runnable publish) {
+    String service = definition.name();
+    if (database.isEmpty() || !sources.contains(service)) {
+      return CompletableFuture.completedFuture(Done.done());
+    }
+    publishLabels = publish;
+    openStore(database.get());
+    sources.onStarted(
+        service,
+        () ->
+            ConsumedService.inspect(system, definition, ownership, database.get())
+                .thenCompose(overlap::check));
+    List<LocalConsumer> waiting =
+        starting.keySet().stream().filter(it -> it.settings().service().equals(service)).toList();
+    return CompletableFuture.allOf(
+        waiting.stream().map(starting::remove).toArray(CompletableFuture<?>[]::new));
+  }
+
+  private synchronized void openStore(StateDatabase database) {
+    if (store.isEmpty()) {
+      try {
+        ConsumerStore opened = database.consumers();
+        store = Optional.of(opened);
+        watch.start(opened);
+      } catch (IllegalArgumentException unsupported) {
+        // The inspection of the source reports this if there is a consumer.
+        LOG.debug("Event consumers are not available: {}", unsupported.getMessage());
+      }
+    }
+  }
+
+  @Override
+  public CompletionStage<Done> add(ConsumerSettings settings, EventProcessor processor) {
+    return add(settings, List.of(), processor);
+  }
+
+  @Override
+  public synchronized CompletionStage<Done> add(
+      ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
+    boolean sourceStarted = sources.hasStarted(settings.service());
+    CompletionStage<ConsumedService> source = sources.get(settings.service());
+    LocalConsumer consumer = new LocalConsumer(settings, processor, environment, blocking);
+    if (closed) {
+      var unused = consumer.stop(Duration.ZERO);
+      return consumer.registered();
+    }
+    if (consumers.putIfAbsent(settings.name(), consumer) != null) {
+      throw new IllegalArgumentException(
+          "The consumer '" + settings.name() + "' already runs on this node");
+    }
+    CompletionStage<?> attempt =
+        source
+            .thenAcceptAsync(
+                service -> {
+                  types.forEach(service::requireEventsOf);
+                  consumer.start(service);
+                },
+                blocking)
+            .exceptionally(failure -> onInvalid(consumer, failure));
+    if (sourceStarted) {
+      publishLabels.run();
+    } else {
+      starting.put(consumer, attempt.toCompletableFuture());
+    }
+    return consumer.registered();
+  }
+
+  private Void onInvalid(LocalConsumer consumer, Throwable failure) {
+    Throwable cause = StageFailures.unwrap(failure);
+    String heading = "Failed to start the consumer '" + consumer.settings().name() + "'.";
+    LOG.error("{} {}", heading, cause.getMessage());
+    consumers.remove(consumer.settings().name(), consumer);
+    publishLabels.run();
+    consumer.registered().completeExceptionally(cause);
+    throw new StartRejectedException(heading, List.of(String.valueOf(cause.getMessage())), cause);
+  }
+
+  /** Returns the registry labels that list this node's consumers of a service. */
+  public Map<String, String> labels(String service) {
+    if (store.isEmpty() || !sources.contains(service)) {
+      return Map.of();
+    }
+    return ConsumerHosts.labels(
+        consumers.values().stream()
+            .map(LocalConsumer::settings)
+            .filter(settings -> settings.service().equals(service))
+            .map(ConsumerSettings::name));
+  }
+
+  /** Returns whether this node runs a consumer or has seen one in the database. */
+  public boolean anyKnown() {
+    return !consumers.isEmpty() || watch.anyRegistered();
+  }
+
+  /** Returns the current problems of the consumers of this node's services. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    watch.warning().ifPresent(warnings::add);
+    consumers.values().forEach(consumer -> consumer.warning().ifPresent(warnings::add));
+    return warnings;
+  }
+
+  @Override
+  public CompletionStage<Done> stop(String name) {
+    LocalConsumer consumer = consumers.get(name);
+    if (consumer == null) {
+      return CompletableFuture.completedFuture(Done.done());
+    }
+    return consumer
+        .stop(STOP_TIMEOUT)
+        .whenComplete(
+            (done, failure) -> {
+              consumers.remove(name, consumer);
+              publishLabels.run();
+            });
+  }
+
+  /**
+   * Stops all consumers. The stage completes when their deliveries in flight are acknowledged, or
+   * after the shorter of {@code timeout} and 5 seconds.
+   */
+  public synchronized CompletionStage<Done> stopAll(Duration timeout) {
+    closed = true;
+    watch.stop();
+    Duration limit = timeout.compareTo(STOP_TIMEOUT) < 0 ? timeout : STOP_TIMEOUT;
+    return CompletableFuture.allOf(
+            consumers.values().stream()
+                .map(consumer -> consumer.stop(limit).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> Done.done());
+  }
+
+  @Override
+  public List<ConsumerStats> stats() {
+    return consumers.values().stream().map(LocalConsumer::stats).toList();
+  }
+
+  /**
+   * Returns the names of the consumers that have pending events in any partition, or whose
+   * registration is incomplete. Unlike {@link #status}, the result is never cached. Blocks.
+   */
+  public Set<String> behind() {
+    return operations.behind(consumers.keySet());
+  }
+
+  @Override
+  public CompletionStage<Done> remove(String name) {
+    return CompletableFuture.runAsync(() -> operations.remove(name), blocking)
+        .thenApply(removed -> Done.done());
+  }
+
+  @Override
+  public CompletionStage<List<ConsumerStatus>> status() {
+    return supplyAsync(operations::status, blocking);
+  }
+
+  @Override
+  public CompletionStage<List<ParkedKey>> parked(String name, String after, int limit) {
+    return supplyAsync(() -> operations.parked(name, after, limit), blocking);
+  }
+
+  @Override
+  public CompletionStage<Integer> retry(String name, @Nullable String key) {
+    return supplyAsync(() -> operations.retry(name, key), blocking);
+  }
+
+  @Override
+  public CompletionStage<Boolean> skip(String name, String key, long sequenceNumber) {
+    return supplyAsync(() -> operations.skip(name, key, sequenceNumber), blocking);
+  }
+
+  @Override
+  public CompletionStage<Integer> change(
+      String consumer, ConsumerChange change, String key, long sequenceNumber) {
+    // The other nodes learn of a pause from their next check.
+    long delayMillis =
+        change == ConsumerChange.PAUSE ? ConsumerWatch.INTERVAL.plusSeconds(1).toMillis() : 0;
+    return supplyAsync(() -> operations.change(consumer, change, key, sequenceNumber), blocking)
+        .thenApplyAsync(
+            count -> count,
+            CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, blocking));
+  }
+}

@@ -1,0 +1,123 @@
+package io.actormesh.runtime.durable.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.membership.InstanceEntry;
+import io.actormesh.membership.InstanceState;
+import io.actormesh.membership.NodeDescriptor;
+import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.NodeState;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.ServiceEntry;
+import io.actormesh.router.keyed.MovingPartitions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.pekko.Done;
+
+/**
+ * A simulated cluster whose nodes hand off a single partition. The test controls when registry
+ * entries are delivered, when entities have stopped and when timers fire. An assertion fails if two
+ * nodes would run the partition's entities at the same time.
+ */
+final class HandOffCluster {
+
+  static final String SERVICE = "cart";
+  static final int PARTITION = 7;
+
+  final List<Node> nodes = IntStream.range(0, 3).mapToObj(Node::new).toList();
+
+  final class Node implements PartitionHandOff.Holder {
+
+    final NodeId id;
+    final PartitionHandOff handOff;
+    boolean serving;
+
+    private final List<Runnable> timers = new ArrayList<>();
+    private final Map<NodeId, NodeEntry> receivedEntries = new HashMap<>();
+    private CompletableFuture<Done> stopped = CompletableFuture.completedFuture(Done.getInstance());
+    private NodeEntry entry;
+
+    Node(int number) {
+      id = new NodeId("127.0.0.1:" + (number + 1), 1);
+      handOff = new PartitionHandOff(SERVICE, this, (delay, task) -> timers.add(task));
+      entry = entry(id, 0, ";");
+    }
+
+    @Override
+    public void hold(int partition) {
+      assertThat(nodes)
+          .noneMatch(node -> node.isStopping() || (node.serving && !node.equals(this)));
+      serving = true;
+    }
+
+    @Override
+    public void expect(int partition) {}
+
+    @Override
+    public CompletionStage<Done> release(int partition) {
+      if (!serving) {
+        return CompletableFuture.completedFuture(Done.getInstance());
+      }
+      serving = false;
+      stopped = new CompletableFuture<>();
+      return stopped;
+    }
+
+    @Override
+    public void onChanged() {
+      entry = entry(id, entry.revision() + 1, handOff.moving().toLabelValue());
+    }
+
+    boolean isStopping() {
+      return !stopped.isDone();
+    }
+
+    void stopEntities() {
+      stopped.complete(Done.getInstance());
+    }
+
+    void fireTimers() {
+      List<Runnable> due = List.copyOf(timers);
+      timers.clear();
+      due.forEach(Runnable::run);
+    }
+
+    NodeEntry announced() {
+      return entry;
+    }
+
+    void receive(NodeEntry other) {
+      receivedEntries.merge(other.id(), other, NodeEntry::newer);
+      handOff.update(RegistrySnapshot.of(1, id, receivedEntries, Set.of(), Set.of()));
+    }
+
+    boolean hasReceived(NodeEntry other) {
+      return other.id().equals(id)
+          || receivedEntries.getOrDefault(other.id(), other.withRevision(-1)).revision()
+              >= other.revision();
+    }
+  }
+
+  /** Delivers the current registry entry of every node to all nodes. */
+  void deliverAll() {
+    List<NodeEntry> entries = nodes.stream().map(Node::announced).toList();
+    nodes.forEach(node -> entries.forEach(node::receive));
+  }
+
+  static NodeEntry entry(NodeId id, long revision, String moving) {
+    InstanceEntry instance =
+        new InstanceEntry(0, InstanceState.READY, "", 0, 1, Map.of(MovingPartitions.LABEL, moving));
+    return new NodeEntry(
+        new NodeDescriptor(id, id.address(), "", "", Map.of(), "127.0.0.1", 0, 0, 0),
+        NodeState.READY,
+        revision,
+        Map.of(SERVICE, new ServiceEntry(SERVICE, "", List.of(instance), false)));
+  }
+}

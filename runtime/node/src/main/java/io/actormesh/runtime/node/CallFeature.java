@@ -1,0 +1,103 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.client.evidence.EvidenceExchange;
+import io.actormesh.runtime.client.quota.QuotaExchange;
+import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.ContractSelfCheck;
+import io.actormesh.runtime.codec.RoundTripWarnings;
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.SettingsCheck;
+import io.actormesh.runtime.config.VersionCheck;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.external.ExternalSettings;
+import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.telemetry.MetricSource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The contracts, and the calls to services inside and outside the mesh. */
+final class CallFeature implements Feature {
+
+  @Override
+  public void validate(NodePlan plan, Findings findings) {
+    ConfiguredPolicies policies = plan.policies();
+    for (ServiceContract<?> contract : plan.contracts().values()) {
+      selfCheck(contract, policies, findings);
+      KeyFindings.check(contract, policies, findings);
+    }
+    Set<String> known = new TreeSet<>(plan.contracts().keySet());
+    known.addAll(ExternalSettings.configured(plan.application().getConfig("actormesh.external")));
+    findings.addAll(policies.unknownServices(known));
+    findings.addAll(
+        SettingsCheck.check(plan.settings(), deadlines(plan.contracts().values(), policies)));
+    if (plan.settings().tracing().enabled() && plan.openTelemetry() == null) {
+      VersionCheck.checkTracingLibraries(NodePlan.class.getClassLoader())
+          .forEach(line -> findings.add(Finding.error("actormesh.tracing.enabled", "", line, "")));
+    }
+  }
+
+  @Override
+  public void install(NodeParts node, FeatureHooks hooks) {
+    node.externals().start();
+    Supplier<RegistrySnapshot> registry = node.registry()::snapshot;
+    QuotaExchange.start(node.system(), registry, node.quotas(), node.ticker());
+    node.outliers()
+        .onChange(EvidenceExchange.start(node.system(), registry, node.evidence(), node.ticker()));
+    hooks.warnings("limits", node.metrics().limitHolders()::warnings);
+    hooks.warnings("external", node.externals()::warnings);
+    hooks.warnings("remote-clusters", node.remoteClusters()::warnings);
+    hooks.metric(MetricSource.OUTLIERS, () -> node.outliers().stats(node.endpoints()));
+    hooks.metric(MetricSource.MIRRORS, node.clients()::mirrorCounts);
+    hooks.metric(MetricSource.HEDGES, node.clients().hedging()::stats);
+    hooks.metric(MetricSource.QUOTAS, node.clients()::quotaStats);
+    hooks.metric(MetricSource.CALLERS, node.clients()::callerStats);
+    hooks.metric(MetricSource.EXTERNAL_SERVICES, node.clients()::externalStats);
+  }
+
+  private static Map<String, Duration> deadlines(
+      Iterable<ServiceContract<?>> contracts, ConfiguredPolicies policies) {
+    Map<String, Duration> deadlines = new TreeMap<>();
+    for (ServiceContract<?> contract : contracts) {
+      ServicePolicy policy = policies.of(contract.name()).current();
+      contract
+          .operations()
+          .forEach(
+              operation ->
+                  deadlines.put(
+                      contract.name() + "/" + operation.name(),
+                      policy.operation(operation.name()).deadline()));
+    }
+    return deadlines;
+  }
+
+  private static void selfCheck(
+      ServiceContract<?> contract, ConfiguredPolicies policies, Findings findings) {
+    contract.operations().stream()
+        .flatMap(
+            operation -> Stream.concat(Stream.of(operation.message()), operation.reply().stream()))
+        .flatMap(RoundTripWarnings::ofMessage)
+        .distinct()
+        .forEach(
+            warning ->
+                findings.add(
+                    Finding.warning(
+                        contract.name(), "contract", warning.problem(), warning.fix())));
+    String codec = policies.of(contract.name()).current().codec();
+    for (String problem : ContractSelfCheck.check(contract, Codecs.named(codec))) {
+      findings.add(
+          Finding.error(
+              "actormesh.services." + contract.name() + ".codec",
+              "contract of " + contract.name(),
+              problem,
+              "Change the type of the field, or use a different codec for the service."));
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.events.admin.ConsumerMetrics;
+import io.actormesh.runtime.events.admin.ConsumerServer;
+import io.actormesh.runtime.events.consumer.NodeConsumers;
+import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.telemetry.MetricSource;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The event consumers that the application declares. */
+final class ConsumerFeature implements Feature {
+
+  @Override
+  public void validate(NodePlan plan, Findings findings) {
+    Set<String> names = new HashSet<>();
+    for (DeclaredConsumer consumer : plan.consumers()) {
+      String service = consumer.settings().service();
+      if (!names.add(consumer.settings().name())) {
+        findings.add(
+            error(consumer, "the name is declared twice", "Give each consumer its own name"));
+      }
+      checkSource(consumer, Hosting.find(plan.declared(), service)).ifPresent(findings::add);
+      if (Hosting.find(plan.hostings(), service).filter(it -> !it.stored().isEmpty()).isPresent()
+          && plan.state().store().isEmpty()) {
+        findings.add(
+            error(
+                consumer,
+                "consumers require the journal of actormesh-state, but "
+                    + service
+                    + " does not use it",
+                "Add the actormesh-state module, remove pekko.persistence.journal.plugin, and set"
+                    + " actormesh.state.url"));
+      }
+    }
+  }
+
+  @Override
+  public void install(NodeParts node, FeatureHooks hooks) {
+    NodeConsumers consumers = node.durable().consumers;
+    hooks.started.add(
+        "event consumers", StopPhase.CALLER, consumers, all -> all.stopAll(Duration.ZERO));
+    for (DeclaredConsumer each : node.plan().consumers()) {
+      if (node.durable().node.service(each.settings().service()).isPresent()) {
+        EventProcessor processor = each.processor().apply(node.nodeClients());
+        var unused = consumers.add(each.settings(), List.of(each.type()), processor);
+      }
+    }
+    hooks.warnings("consumers", consumers::warnings);
+    // A hanging handler must not use up the time of the later steps of the drain.
+    hooks.onLeave(
+        time -> consumers.stopAll(time.dividedBy(2)), () -> consumers.stopAll(Duration.ZERO));
+    if (node.plan().state().store().isPresent()) {
+      ConsumerServer.start(node.system(), consumers);
+      var metrics =
+          new ConsumerMetrics(
+              consumers,
+              consumers::anyKnown,
+              node.registry()::snapshot,
+              NodeSystem.clock(),
+              node.durable().node.timer());
+      hooks.metric(MetricSource.CONSUMER_BACKLOGS, metrics::backlogs);
+      hooks.metric(MetricSource.CONSUMER_DELIVERIES, metrics::deliveries);
+      metrics.schedule();
+    }
+  }
+
+  private static Optional<Finding> checkSource(
+      DeclaredConsumer consumer, Optional<Hosting<?>> source) {
+    String service = consumer.settings().service();
+    if (source.isEmpty()) {
+      return Optional.of(
+          error(
+              consumer,
+              "its source " + service + " is not hosted by this application",
+              "Declare the consumer in the application that hosts "
+                  + service
+                  + ", and let it call this one or publish to a topic. See"
+                  + " docs/how-to/event-consumers.md"));
+    }
+    if (source.get().stored().isEmpty()) {
+      return Optional.of(
+          error(
+              consumer,
+              "its source " + service + " is not a keyed, event-sourced service",
+              "Host it with Placement.keyed(...).storing(...) and an EventSourcedBehavior"));
+    }
+    return Optional.empty();
+  }
+
+  private static Finding error(DeclaredConsumer consumer, String problem, String fix) {
+    return Finding.error("consumer " + consumer.settings().name(), "", problem, fix);
+  }
+}

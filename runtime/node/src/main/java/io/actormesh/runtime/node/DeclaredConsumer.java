@@ -1,0 +1,14 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.events.ConsumerSettings;
+import io.actormesh.runtime.events.EventProcessor;
+import java.util.function.Function;
+
+/**
+ * A consumer that is declared on a node's builder. It is registered before the source service
+ * accepts calls on this node.
+ *
+ * @param processor creates the processor; called once, when the node is assembled
+ */
+record DeclaredConsumer(
+    ConsumerSettings settings, Class<?> type, Function<NodeClients, EventProcessor> processor) {}

@@ -1,0 +1,124 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.durable.DurableNode;
+import io.actormesh.runtime.durable.NodeDeduplication;
+import io.actormesh.runtime.durable.NodePersistence;
+import io.actormesh.runtime.durable.NodeReminders;
+import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.events.consumer.NodeConsumers;
+import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
+import io.actormesh.runtime.keyed.KeyedDefinition;
+import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.view.LocalViews;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The components of a node's keyed services, consumers and views. Thread-safe. */
+final class DurableParts {
+
+  /** Queries use at most a third of the connections, so that they cannot starve the journal. */
+  private static final int CONNECTIONS_PER_QUERY_THREAD = 3;
+
+  final DurableNode node;
+  final NodePersistence persistence;
+  final NodeConsumers consumers;
+  final LocalViews views;
+  final KeyedServices keyed;
+
+  /**
+   * Creates the components without accessing the database.
+   *
+   * @param clientsOf returns the clients of a service; not called before a service starts
+   */
+  DurableParts(
+      NodePlan plan,
+      NodeSystem system,
+      NodeNetwork network,
+      Clients clients,
+      Function<String, ServiceClients> clientsOf,
+      BooleanSupplier leaving) {
+    ActorSystem<Void> actors = system.actors();
+    List<KeyedDefinition<?>> services =
+        plan.hostings().stream()
+            .filter(hosting -> hosting.keyed().isPresent())
+            .<KeyedDefinition<?>>map(hosting -> define(hosting, clientsOf, actors))
+            .toList();
+    node =
+        new DurableNode(
+            actors,
+            plan.settings(),
+            plan.application(),
+            plan.state(),
+            services,
+            system::schedule,
+            leaving);
+    persistence =
+        new NodePersistence(
+            node,
+            network.host(),
+            new StoredDataAccess(network.accessGate(), plan.policies()),
+            new NodeReminders(node, NodeSystem.clock()));
+    consumers =
+        new NodeConsumers(
+            actors,
+            services,
+            network.membership().registry(),
+            new DeliveryEnvironment(
+                system.ticker(),
+                NodeSystem.clock(),
+                system.random(),
+                system::schedule,
+                system.telemetry().tracing(),
+                actors.dynamicAccess().classLoader()));
+    views =
+        new LocalViews(
+            plan.views(),
+            service -> Hosting.find(plan.hostings(), service).isPresent(),
+            new LocalViews.Environment(
+                this::database,
+                consumers,
+                system.ticker(),
+                NodeSystem.clock(),
+                system::schedule,
+                node.blocking(),
+                system.callbacks().executor(),
+                Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));
+    var deduplication =
+        new NodeDeduplication(node, system.metrics().idempotency(), system.random());
+    keyed =
+        new KeyedServices(
+            node,
+            network.host(),
+            network.membership(),
+            clients,
+            persistence,
+            deduplication,
+            consumers);
+  }
+
+  private static <C> KeyedDefinition<C> define(
+      Hosting<C> hosting, Function<String, ServiceClients> clientsOf, ActorSystem<?> system) {
+    String name = hosting.contract().name();
+    return new KeyedDefinition<>(
+        hosting.contract(),
+        hosting.keyed().orElseThrow().field(),
+        hosting.stored(),
+        key -> hosting.create(clientsOf.apply(name), key),
+        key -> hosting.create(new ProbeClients(clientsOf.apply(name), system.ignoreRef()), key));
+  }
+
+  private StateDatabase database() {
+    return persistence
+        .health()
+        .database()
+        .orElseThrow(
+            () ->
+                new StoreUnavailableException(
+                    "The node has not opened its database yet", new IllegalStateException()));
+  }
+}

@@ -1,0 +1,83 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.MetricSources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+
+/**
+ * The actions that the {@linkplain Feature features} of one node have registered. They are
+ * registered on one thread before the first startup step.
+ */
+final class FeatureHooks {
+
+  /** The phases of startup, in order. */
+  enum Phase {
+    /** The node has joined the cluster. */
+    JOINED,
+    /** The services start. */
+    HOSTING,
+    /** The services have started, and the guardian has not. */
+    HOSTED,
+    /** The guardian has started, and the ports for clients open. */
+    OPENING,
+    /** The other nodes know that this node is ready. */
+    ANNOUNCED
+  }
+
+  record Step(Phase phase, String name, Supplier<? extends CompletionStage<?>> action) {}
+
+  record Source<T>(String name, Supplier<T> value) {}
+
+  /** The components to stop when the node terminates for any reason. */
+  final StartedParts started;
+
+  final List<Step> steps = new ArrayList<>();
+  final List<Source<Optional<String>>> readiness = new ArrayList<>();
+  final List<Source<List<String>>> warnings = new ArrayList<>();
+  final List<Function<Duration, CompletionStage<Done>>> drains = new ArrayList<>();
+  final List<Runnable> removals = new ArrayList<>();
+  private final MetricSources metrics;
+
+  FeatureHooks(StartedParts started, MetricSources metrics) {
+    this.started = started;
+    this.metrics = metrics;
+  }
+
+  /** Adds a startup step. Its name is a verb phrase that completes "Failed to". */
+  void onStart(Phase phase, String name, Supplier<? extends CompletionStage<?>> action) {
+    steps.add(new Step(phase, name, action));
+  }
+
+  /** Adds a source of the reason why the node is not ready. */
+  void readiness(String name, Supplier<Optional<String>> reason) {
+    readiness.add(new Source<>(name, reason));
+  }
+
+  /** Adds a source of warnings, which must not block or throw. */
+  void warnings(String name, Supplier<List<String>> source) {
+    warnings.add(new Source<>(name, source));
+  }
+
+  <T> void metric(MetricSource<T> source, Supplier<T> value) {
+    metrics.register(source, value);
+  }
+
+  /**
+   * Adds the actions for leaving the cluster.
+   *
+   * @param drain receives the remaining drain time, after the ingress has closed and while the
+   *     node's services still accept calls
+   * @param removal runs instead if the cluster has removed the node
+   */
+  void onLeave(Function<Duration, CompletionStage<Done>> drain, Runnable removal) {
+    drains.add(drain);
+    removals.add(removal);
+  }
+}

@@ -1,0 +1,65 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.entity.SelfErasure;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventBatch;
+import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.events.EventProcessor;
+import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.HandlerOutcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+
+/** The processor that passes events to an application's {@link EventHandler}. */
+final class HandlerProcessor<E> implements EventProcessor {
+  private static final CompletionStage<?> DONE = CompletableFuture.completedFuture(Done.done());
+
+  private final EventConsumer<E> consumer;
+  private final EventHandler<E> handler;
+  private final NodeClients clients;
+
+  private HandlerProcessor(
+      EventConsumer<E> consumer, EventHandler<E> handler, NodeClients clients) {
+    this.consumer = consumer;
+    this.handler = handler;
+    this.clients = clients;
+  }
+
+  /** Returns the declaration of a consumer with a handler. */
+  static <E> DeclaredConsumer declare(EventConsumer<E> consumer, EventHandler<E> handler) {
+    return new DeclaredConsumer(
+        consumer.settings(),
+        consumer.type(),
+        clients -> new HandlerProcessor<>(consumer, handler, clients));
+  }
+
+  @Override
+  public CompletionStage<?> process(EventBatch batch) {
+    SelfErasure erasure = new SelfErasure(consumer.settings().service(), batch.key());
+    CompletionStage<?> all = batch.events().isEmpty() ? DONE : handle(batch, 0, erasure);
+    for (int i = 1; i < batch.events().size(); i++) {
+      int index = i;
+      // The previous stage may complete on an event loop, where a handler must not run.
+      all = all.thenComposeAsync(previous -> handle(batch, index, erasure), batch.executor());
+    }
+    return all.thenCompose(handled -> erasure.runIfRequested(batch.consumer(), batch.last()));
+  }
+
+  private CompletionStage<?> handle(EventBatch batch, int index, SelfErasure erasure) {
+    Event<Object> event = batch.events().get(index);
+    if (!consumer.type().isInstance(event.value())) {
+      return DONE;
+    }
+    String service = consumer.settings().service();
+    CallContext context =
+        DeliveryScope.of(batch.attempt(), service, batch.deliveryId(index))
+            .bind(batch.context(), service);
+    return HandlerOutcome.of(
+        context,
+        () ->
+            handler.handle(
+                event.as(consumer.type()), clients.forDelivery(context, erasure::intercept)));
+  }
+}
