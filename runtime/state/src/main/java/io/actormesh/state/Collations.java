@@ -1,10 +1,7 @@
 package io.actormesh.state;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,13 +31,11 @@ final class Collations {
    *     statements that fix it
    */
   static void requireBinary(Connection connection, Database database) throws SQLException {
-    List<String> fixes = new ArrayList<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet tables = statement.executeQuery(SELECT_NON_BINARY_TABLES)) {
-      while (tables.next()) {
-        fixes.add(alterStatement(tables.getString(1), database));
-      }
-    }
+    List<String> fixes =
+        Jdbc.query(
+            connection,
+            SELECT_NON_BINARY_TABLES,
+            row -> alterStatement(row.getString(1), database));
     if (!fixes.isEmpty()) {
       throw new IllegalStateException(
           "The collation of the state tables treats different keys, such as 'ann' and 'Ann', as"

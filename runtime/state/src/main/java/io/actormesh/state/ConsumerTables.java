@@ -68,13 +68,13 @@ final class ConsumerTables {
             + " journal table, run "
             + script();
     if (!settings.createsTables()) {
-      throw new IllegalArgumentException(problem);
+      throw new SchemaException(problem);
     }
     try {
       Jdbc.execute(connection, Schema.withGrants(ConsumerSchema.PAUSE + ";\n", database, journal));
     } catch (SQLException e) {
       if (SqlErrors.isPermanent(e)) {
-        throw new IllegalArgumentException(problem, e);
+        throw new SchemaException(problem, e);
       }
       throw e;
     }
@@ -89,14 +89,14 @@ final class ConsumerTables {
   /**
    * Creates the tables and triggers if they are missing and the settings allow it.
    *
-   * @throws IllegalArgumentException if they are missing and cannot be created
+   * @throws SchemaException if they are missing and cannot be created
    */
   void ensure(Connection connection) throws SQLException {
     if (verify(connection)) {
       return;
     }
     if (!settings.createsTables()) {
-      throw new IllegalArgumentException(
+      throw new SchemaException(
           "The database "
               + settings
               + " has no table actormesh_consumer, or lacks its triggers. Run "
@@ -113,7 +113,7 @@ final class ConsumerTables {
       }
     } catch (SQLException e) {
       if (SqlErrors.isPermanent(e)) {
-        throw new IllegalArgumentException(
+        throw new SchemaException(
             "Failed to create the consumer tables in "
                 + settings
                 + ": "
@@ -135,8 +135,8 @@ final class ConsumerTables {
   /**
    * Returns whether the tables and triggers exist.
    *
-   * @throws IllegalArgumentException if consumers are registered but a trigger is missing. Creating
-   *     the trigger automatically would hide the loss of events
+   * @throws SchemaException if consumers are registered but a trigger is missing. Creating the
+   *     trigger automatically would hide the loss of events
    */
   boolean verify(Connection connection) throws SQLException {
     if (!exist(connection)) {
@@ -158,7 +158,7 @@ final class ConsumerTables {
       if (!alreadyLogged) {
         LOG.error("{}", message);
       }
-      throw new IllegalArgumentException(message);
+      throw new SchemaException(message);
     }
     return triggers;
   }
@@ -178,7 +178,7 @@ final class ConsumerTables {
   private boolean createInPostgres(Connection transaction) throws SQLException {
     String encoding = Jdbc.strings(transaction, "SHOW server_encoding").get(0);
     if (!encoding.equals("UTF8")) {
-      throw new IllegalArgumentException(
+      throw new SchemaException(
           "Event consumers require a database with the encoding UTF8, but "
               + settings
               + " has the encoding "
@@ -187,7 +187,7 @@ final class ConsumerTables {
     Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
     if (hasTriggers(transaction) && !exist(transaction)) {
       // Replacing the triggers would silently stop the capture for the other schema's consumers.
-      throw new IllegalArgumentException(
+      throw new SchemaException(
           "The journal in "
               + settings
               + " has the triggers actormesh_capture and actormesh_retain, but their table"

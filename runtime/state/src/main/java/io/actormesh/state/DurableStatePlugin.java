@@ -1,11 +1,7 @@
 package io.actormesh.state;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -71,24 +67,15 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
    */
   private Throwable reproduceReadFailure(String persistenceId) {
     String query =
-        "SELECT state_payload, state_serial_id, state_serial_manifest FROM "
+        "SELECT state_serial_id, state_serial_manifest, state_payload FROM "
             + jdbc.durableStateConfig().schemaAndTableName()
             + " WHERE persistence_id = ?";
-    try (Connection connection = jdbc.db().source().createConnection();
-        PreparedStatement select = connection.prepareStatement(query)) {
-      select.setString(1, persistenceId);
-      try (ResultSet row = select.executeQuery()) {
-        if (row.next()) {
-          String manifest = Objects.requireNonNullElse(row.getString(3), "");
-          var state = jdbc.serialization().deserialize(row.getBytes(1), row.getInt(2), manifest);
-          if (state.isFailure()) {
-            return state.failed().get();
-          }
-        }
-        return new IllegalStateException(
-            "The state of " + persistenceId + " was modified while it was being read");
-      }
-    } catch (SQLException e) {
+    try (Connection connection = jdbc.db().source().createConnection()) {
+      Jdbc.first(connection, query, row -> JournalRow.Value.from(row, 1), persistenceId)
+          .ifPresent(state -> state.read(jdbc.serialization()));
+      return new IllegalStateException(
+          "The state of " + persistenceId + " was modified while it was being read");
+    } catch (Exception e) {
       return e;
     }
   }

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import io.actormesh.runtime.state.StateDatabase.Row;
 import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -70,37 +69,17 @@ final class EntityTables {
     // The IDs are merged and sorted in SQL, because the order must follow the database's collation.
     String sql =
         "SELECT id FROM (" + String.join(" UNION ", idQueries) + ") ids ORDER BY id LIMIT ?";
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      int parameter = 0;
-      for (int table = 0; table < idQueries.size(); table++) {
-        select.setString(++parameter, prefix.replaceAll("[!%_]", "!$0") + "%");
-        select.setString(++parameter, after);
-        select.setInt(++parameter, limit);
-      }
-      select.setInt(++parameter, limit);
-      List<String> ids = new ArrayList<>();
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          ids.add(rows.getString(1));
-        }
-      }
-      return ids;
-    }
+    List<Object> values = new ArrayList<>();
+    String pattern = prefix.replaceAll("[!%_]", "!$0") + "%";
+    idQueries.forEach(query -> values.addAll(List.of(pattern, after, limit)));
+    values.add(limit);
+    return Jdbc.strings(connection, sql, values.toArray());
   }
 
   List<Row> read(Connection connection, String id, long from, int limit) throws SQLException {
     List<Row> result = new ArrayList<>();
     for (String sql : readQueries) {
-      try (PreparedStatement select = connection.prepareStatement(sql)) {
-        select.setString(1, id);
-        select.setLong(2, from);
-        select.setInt(3, limit);
-        try (ResultSet rows = select.executeQuery()) {
-          while (rows.next()) {
-            result.add(toRow(rows));
-          }
-        }
-      }
+      result.addAll(Jdbc.query(connection, sql, EntityTables::toRow, id, from, limit));
     }
     return result;
   }
@@ -118,10 +97,7 @@ final class EntityTables {
   int erase(Connection connection, String id) throws SQLException {
     int deleted = 0;
     for (String sql : deletes) {
-      try (PreparedStatement delete = connection.prepareStatement(sql)) {
-        delete.setString(1, id);
-        deleted += delete.executeUpdate();
-      }
+      deleted += Jdbc.update(connection, sql, id);
     }
     return deleted;
   }

@@ -60,14 +60,21 @@ final class Jdbc {
       Connection connection, String sql, RowReader<T> reader, @Nullable Object... parameters)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, parameters);
-      try (ResultSet rows = statement.executeQuery()) {
-        List<T> result = new ArrayList<>();
-        while (rows.next()) {
-          result.add(reader.read(rows));
-        }
-        return result;
+      return rows(statement, reader, parameters);
+    }
+  }
+
+  /** Runs a query that the caller has prepared. */
+  static <T> List<T> rows(
+      PreparedStatement statement, RowReader<T> reader, @Nullable Object... parameters)
+      throws SQLException {
+    bind(statement, parameters);
+    try (ResultSet rows = statement.executeQuery()) {
+      List<T> result = new ArrayList<>();
+      while (rows.next()) {
+        result.add(reader.read(rows));
       }
+      return result;
     }
   }
 

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -97,13 +96,11 @@ public final class PortableJournal extends BatchingJournal {
       select.setMaxRows(2);
       for (Insert event : events) {
         if (checked.add(event.row().persistenceId())) {
-          select.setString(1, event.row().persistenceId());
-          select.setLong(2, event.expectedHighest());
-          try (ResultSet rows = select.executeQuery()) {
-            long first = rows.next() ? rows.getLong(1) : 0;
-            if (first != event.expectedHighest() || (first > 0 && rows.next())) {
-              throw SqlErrors.sequenceConflict();
-            }
+          long expected = event.expectedHighest();
+          var found =
+              Jdbc.rows(select, row -> row.getLong(1), event.row().persistenceId(), expected);
+          if (!found.equals(expected == 0 ? List.of() : List.of(expected))) {
+            throw SqlErrors.sequenceConflict();
           }
         }
       }
@@ -136,12 +133,7 @@ public final class PortableJournal extends BatchingJournal {
 
   private void insertTags(Connection connection, JournalRow row) throws SQLException {
     for (String tag : row.tags()) {
-      try (PreparedStatement insert = connection.prepareStatement(insertTagSql)) {
-        insert.setString(1, row.persistenceId());
-        insert.setLong(2, row.sequenceNumber());
-        insert.setString(3, tag);
-        insert.executeUpdate();
-      }
+      Jdbc.update(connection, insertTagSql, row.persistenceId(), row.sequenceNumber(), tag);
     }
   }
 

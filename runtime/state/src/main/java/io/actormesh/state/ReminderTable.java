@@ -94,7 +94,7 @@ final class ReminderTable implements ReminderStore {
       reminder.tryMillis(),
       reminder.failures(),
       reminder.type(),
-      reminder.message(),
+      reminder.message().toArrayUnsafe(),
       reminder.service(),
       reminder.key(),
       reminder.name()
@@ -103,11 +103,12 @@ final class ReminderTable implements ReminderStore {
         run(
             connection -> {
               try {
-                return update(connection, REPLACE, values) > 0
-                    || update(connection, INSERT, values) > 0;
+                return Jdbc.update(connection, REPLACE, values) > 0
+                    || Jdbc.update(connection, INSERT, values) > 0;
               } catch (SQLException e) {
                 // Another node may have inserted the same reminder between the two statements.
-                if (SqlErrors.violatesConstraint(e) && update(connection, REPLACE, values) > 0) {
+                if (SqlErrors.violatesConstraint(e)
+                    && Jdbc.update(connection, REPLACE, values) > 0) {
                   return true;
                 }
                 throw e;
@@ -118,14 +119,15 @@ final class ReminderTable implements ReminderStore {
   @Override
   public boolean remove(String service, String key, String name) {
     return run(
-            connection -> update(connection, "DELETE FROM " + NAME + BY_NAME, service, key, name))
+            connection ->
+                Jdbc.update(connection, "DELETE FROM " + NAME + BY_NAME, service, key, name))
         > 0;
   }
 
   @Override
   public int removeAll(String service, String key) {
     String sql = "DELETE FROM " + NAME + " WHERE service = ? AND actor_key = ?";
-    return run(connection -> update(connection, sql, service, key));
+    return run(connection -> Jdbc.update(connection, sql, service, key));
   }
 
   @Override
@@ -151,15 +153,8 @@ final class ReminderTable implements ReminderStore {
   public long countDueBefore(String service, long dueMillis, long latestTryMillis) {
     String sql =
         "SELECT count(*) FROM " + NAME + " WHERE service = ? AND next_try <= ? AND due < ?";
-    return run(
-        connection -> {
-          try (PreparedStatement query = connection.prepareStatement(sql)) {
-            bind(query, service, latestTryMillis, dueMillis);
-            try (ResultSet count = query.executeQuery()) {
-              return count.next() ? count.getLong(1) : 0;
-            }
-          }
-        });
+    Object[] values = {service, latestTryMillis, dueMillis};
+    return run(connection -> Jdbc.query(connection, sql, row -> row.getLong(1), values)).get(0);
   }
 
   @Override
@@ -179,7 +174,7 @@ final class ReminderTable implements ReminderStore {
             reminder.name(),
             reminder.dueMillis(),
             reminder.tryMillis()));
-    var unused = run(connection -> update(connection, sql, values.toArray()));
+    var unused = run(connection -> Jdbc.update(connection, sql, values.toArray()));
   }
 
   @Override
@@ -193,14 +188,7 @@ final class ReminderTable implements ReminderStore {
           try (PreparedStatement query = connection.prepareStatement(SELECT + condition)) {
             query.setMaxRows(limit);
             query.setFetchSize(limit);
-            bind(query, values);
-            List<StoredReminder> reminders = new ArrayList<>();
-            try (ResultSet rows = query.executeQuery()) {
-              while (rows.next()) {
-                reminders.add(read(rows));
-              }
-            }
-            return reminders;
+            return Jdbc.rows(query, ReminderTable::read, values);
           }
         });
   }
@@ -229,24 +217,6 @@ final class ReminderTable implements ReminderStore {
       }
       throw new IllegalStateException(
           "Failed to access the reminder table: " + SqlErrors.describe(e), e);
-    }
-  }
-
-  private static int update(Connection connection, String sql, Object... values)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, values);
-      return statement.executeUpdate();
-    }
-  }
-
-  private static void bind(PreparedStatement statement, Object... values) throws SQLException {
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] instanceof ByteString bytes) {
-        statement.setBytes(i + 1, bytes.toArrayUnsafe());
-      } else {
-        statement.setObject(i + 1, values[i]);
-      }
     }
   }
 }

@@ -2,10 +2,8 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.config.StateSettings;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.sql.Statement;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,8 +81,8 @@ final class Tables {
    * the name is resolved through the same search path as in all other queries.
    */
   static boolean exists(Connection connection, String table) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
+    try {
+      Jdbc.execute(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0");
       return true;
     } catch (SQLException e) {
       if (SqlErrors.isMissingTable(e)) {
@@ -141,17 +139,15 @@ final class Tables {
   }
 
   private boolean runScript(Connection connection, String script) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      if (database == Database.POSTGRESQL) {
-        statement.execute(POSTGRESQL_LOCK);
-      }
-      for (String part : script.split(";", -1)) {
-        if (!part.isBlank()) {
-          statement.execute(part);
-        }
-      }
-      return true;
+    if (database == Database.POSTGRESQL) {
+      Jdbc.execute(connection, POSTGRESQL_LOCK);
     }
+    for (String part : script.split(";", -1)) {
+      if (!part.isBlank()) {
+        Jdbc.execute(connection, part);
+      }
+    }
+    return true;
   }
 
   /**
@@ -159,17 +155,10 @@ final class Tables {
    * rows would leave a gap in the journal's offsets, which would stall {@code eventsByTag}.
    */
   void discard(String persistenceId) {
-    try (Connection connection = Connections.open(url, settings);
-        PreparedStatement events =
-            connection.prepareStatement(
-                "UPDATE " + JOURNAL + " SET deleted = ? WHERE persistence_id = ?");
-        PreparedStatement snapshots =
-            connection.prepareStatement("DELETE FROM snapshot WHERE persistence_id = ?")) {
-      events.setBoolean(1, true);
-      events.setString(2, persistenceId);
-      events.executeUpdate();
-      snapshots.setString(1, persistenceId);
-      snapshots.executeUpdate();
+    try (Connection connection = Connections.open(url, settings)) {
+      String mark = "UPDATE " + JOURNAL + " SET deleted = ? WHERE persistence_id = ?";
+      Jdbc.update(connection, mark, true, persistenceId);
+      Jdbc.update(connection, "DELETE FROM snapshot WHERE persistence_id = ?", persistenceId);
     } catch (SQLException e) {
       LOG.debug("Failed to discard the warm-up events of {}.", persistenceId, e);
     }
