@@ -1,8 +1,12 @@
 package io.actormesh.membership.registry;
 
+import java.util.function.Consumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /**
@@ -32,5 +36,23 @@ public final class PeerActors<T> {
    */
   public PeerActor<T> at(String address) {
     return new PeerActor<>(system.actorSelection(prefix + address + path));
+  }
+
+  /**
+   * Starts this node's actor, and returns a locator for it and its peers. The actor runs on Pekko's
+   * internal dispatcher, so that it responds even if all application threads are busy.
+   *
+   * @param handler handles one message at a time, and must not block
+   */
+  public static <T> PeerActors<T> serve(ActorSystem<?> system, String name, Consumer<T> handler) {
+    Behavior<T> behavior =
+        Behaviors.receiveMessage(
+            message -> {
+              handler.accept(message);
+              return Behaviors.same();
+            });
+    var dispatcher = DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
+    var unused = system.systemActorOf(behavior, name, dispatcher);
+    return new PeerActors<>(system, name);
   }
 }

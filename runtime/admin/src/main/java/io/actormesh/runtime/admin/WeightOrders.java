@@ -7,9 +7,6 @@ import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Changes the traffic weight of a service on any node. Each node handles weight changes with an
@@ -19,8 +16,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class WeightOrders {
 
   private static final String NAME = "actormesh-weight-orders";
-  private static final DispatcherSelector DISPATCHER =
-      DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
 
   private WeightOrders() {}
 
@@ -37,32 +32,24 @@ public final class WeightOrders {
    */
   public static NodeWeight start(
       ActorSystem<?> system, BiFunction<String, Integer, CompletionStage<Done>> setWeight) {
-    var unused = system.systemActorOf(behavior(setWeight), NAME, DISPATCHER);
-    PeerActors<Order> nodes = new PeerActors<>(system, NAME);
-    return (address, service, weight) -> {
-      return nodes
-          .at(address)
-          .<Answer>ask(replyTo -> new Order(service, weight, replyTo), DrainOrders.TIMEOUT)
-          .thenApply(Answer::problem);
-    };
+    PeerActors<Order> nodes = PeerActors.serve(system, NAME, order -> apply(order, setWeight));
+    return (address, service, weight) ->
+        nodes
+            .at(address)
+            .<Answer>ask(replyTo -> new Order(service, weight, replyTo), DrainOrders.TIMEOUT)
+            .thenApply(Answer::problem);
   }
 
-  private static Behavior<Order> behavior(
-      BiFunction<String, Integer, CompletionStage<Done>> setWeight) {
-    return Behaviors.receive(Order.class)
-        .onMessage(
-            Order.class,
-            order -> {
-              try {
-                var unused =
-                    setWeight
-                        .apply(order.service(), order.weight())
-                        .thenAccept(done -> order.replyTo().tell(new Answer("")));
-              } catch (IllegalArgumentException e) {
-                order.replyTo().tell(new Answer(String.valueOf(e.getMessage())));
-              }
-              return Behaviors.same();
-            })
-        .build();
+  private static void apply(
+      Order order, BiFunction<String, Integer, CompletionStage<Done>> setWeight) {
+
+    try {
+      var unused =
+          setWeight
+              .apply(order.service(), order.weight())
+              .thenAccept(done -> order.replyTo().tell(new Answer("")));
+    } catch (IllegalArgumentException e) {
+      order.replyTo().tell(new Answer(String.valueOf(e.getMessage())));
+    }
   }
 }

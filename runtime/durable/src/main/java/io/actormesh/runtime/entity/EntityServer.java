@@ -2,6 +2,7 @@ package io.actormesh.runtime.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
@@ -13,9 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +42,7 @@ public final class EntityServer {
   /** Starts the server. An actor system can have only one. */
   public static EntityServer start(ActorSystem<?> system, StoredDataAccess access) {
     EntityServer server = new EntityServer(access);
-    Behavior<EntityRequest> behavior =
-        Behaviors.receive(EntityRequest.class).onAnyMessage(server::onRequest).build();
-    var unused =
-        system.systemActorOf(
-            behavior, NAME, DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    var unused = PeerActors.serve(system, NAME, server::onRequest);
     return server;
   }
 
@@ -57,7 +51,7 @@ public final class EntityServer {
     services.put(service, entities);
   }
 
-  private Behavior<EntityRequest> onRequest(EntityRequest request) {
+  private void onRequest(EntityRequest request) {
     var unused =
         CompletableFuture.completedStage(request)
             .thenCompose(this::serve)
@@ -67,7 +61,6 @@ public final class EntityServer {
                   audit(request, reply);
                   request.replyTo().tell(reply);
                 });
-    return Behaviors.same();
   }
 
   private CompletionStage<Reply> serve(EntityRequest request) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.admin;
 
+import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.ParkedKey;
@@ -10,9 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
 /** The actor that serves {@link ConsumerRequest}s from this node's database. */
@@ -39,20 +37,15 @@ public final class ConsumerServer {
   /** Starts the server. An actor system can have only one. */
   public static void start(ActorSystem<?> system, Consumers consumers) {
     ConsumerServer server = new ConsumerServer(consumers);
-    Behavior<ConsumerRequest> behavior =
-        Behaviors.receive(ConsumerRequest.class).onAnyMessage(server::onRequest).build();
-    var unused =
-        system.systemActorOf(
-            behavior, NAME, DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    var unused = PeerActors.serve(system, NAME, server::onRequest);
   }
 
-  private Behavior<ConsumerRequest> onRequest(ConsumerRequest request) {
+  private void onRequest(ConsumerRequest request) {
     var unused =
         CompletableFuture.completedStage(request)
             .thenCompose(this::serve)
             .exceptionally(ConsumerServer::failure)
             .thenAccept(request.replyTo()::tell);
-    return Behaviors.same();
   }
 
   private CompletionStage<Reply> serve(ConsumerRequest request) {
