@@ -42,7 +42,7 @@ final class DurableParts {
       Clients clients,
       Function<String, ServiceClients> clientsOf,
       BooleanSupplier leaving) {
-    ActorSystem<Void> actors = system.actors();
+    ActorSystem<Void> actors = system.actors;
     List<KeyedDefinition<?>> services =
         plan.hostings().stream()
             .filter(hosting -> hosting.keyed().isPresent())
@@ -60,20 +60,20 @@ final class DurableParts {
     persistence =
         new NodePersistence(
             node,
-            network.host(),
-            new StoredDataAccess(network.accessGate(), plan.policies()),
+            network.host,
+            new StoredDataAccess(network.accessGate, plan.policies()),
             new NodeReminders(node, NodeSystem.clock()));
     consumers =
         new NodeConsumers(
             actors,
             services,
-            network.membership().registry(),
+            network.membership.registry(),
             new DeliveryEnvironment(
-                system.ticker(),
+                system.ticker,
                 NodeSystem.clock(),
-                system.random(),
+                system.random,
                 system::schedule,
-                system.telemetry().tracing(),
+                system.telemetry.tracing(),
                 actors.dynamicAccess().classLoader()));
     views =
         new LocalViews(
@@ -82,23 +82,16 @@ final class DurableParts {
             new LocalViews.Environment(
                 this::database,
                 consumers,
-                system.ticker(),
+                system.ticker,
                 NodeSystem.clock(),
                 system::schedule,
                 node.blocking(),
-                system.callbacks().executor(),
+                system.callbacks.executor(),
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));
-    var deduplication =
-        new NodeDeduplication(node, system.metrics().idempotency(), system.random());
+    var deduplication = new NodeDeduplication(node, system.metrics.idempotency(), system.random);
     keyed =
         new KeyedServices(
-            node,
-            network.host(),
-            network.membership(),
-            clients,
-            persistence,
-            deduplication,
-            consumers);
+            node, network.host, network.membership, clients, persistence, deduplication, consumers);
   }
 
   private static <C> KeyedDefinition<C> define(

@@ -41,17 +41,17 @@ import org.jspecify.annotations.Nullable;
 final class NodeNetwork {
 
   private final NodeSystem node;
-  private final AccessGate accessGate;
-  private final Host host;
-  private final NettyLinkTransport transport;
-  private final Membership membership;
-  private final EjectedEndpoints outliers;
-  private final EndpointDirectory endpoints;
-  private final CallerEvidence evidence;
-  private final HostingAuthorization authorization;
-  private final LinkDirectory links;
-  private final NodeRemoteClusters remoteClusters;
-  private final PolicyController controller;
+  final AccessGate accessGate;
+  final Host host;
+  final NettyLinkTransport transport;
+  final Membership membership;
+  final EjectedEndpoints outliers;
+  final EndpointDirectory endpoints;
+  final CallerEvidence evidence;
+  final HostingAuthorization authorization;
+  final LinkDirectory links;
+  final NodeRemoteClusters remoteClusters;
+  final PolicyController controller;
 
   /**
    * Starts the components, and registers each one with {@code started} so that it is stopped on
@@ -65,56 +65,56 @@ final class NodeNetwork {
     Supplier<Optional<Membership>> members = () -> Optional.ofNullable(membershipRef.get());
     this.accessGate = accessGate(plan, node, members);
     this.host = started.add("host", host(plan, node, accessGate), Host::close);
-    LinkMetrics linkMetrics = new LinkMetrics(node.metrics());
+    LinkMetrics linkMetrics = new LinkMetrics(node.metrics);
     LinkEvents events = new LinkEvents(linkMetrics);
     this.transport =
         started.add(
             "link transport",
             StopPhase.DEFAULT,
             NettyLinkTransport.start(
-                node.config().link(() -> self(node), node.tls()),
+                node.config.link(() -> self(node), node.tls),
                 new LinkEnvironment(
-                    node.loops(),
-                    node.ticker(),
-                    node.random(),
+                    node.loops,
+                    node.ticker,
+                    node.random,
                     events,
                     linkMetrics,
-                    NetworkFaults.of(node.actors())),
+                    NetworkFaults.of(node.actors)),
                 new MemberAdmission(members),
                 host),
             open -> open.close(Duration.ZERO));
-    node.metrics().addMemoryBudget(host::memory);
-    node.metrics().addMemoryBudget(transport::memory);
-    node.tls().ifPresent(clusterTls -> renewOnReload(transport, clusterTls));
+    node.metrics.addMemoryBudget(host::memory);
+    node.metrics.addMemoryBudget(transport::memory);
+    node.tls.ifPresent(clusterTls -> renewOnReload(transport, clusterTls));
     this.membership =
         Membership.start(
-            node.actors(),
+            node.actors,
             descriptor(node, transport, 0, 0),
-            node.config().membership(NodeSystem.clock(), node.callbacks().executor()));
+            node.config.membership(NodeSystem.clock(), node.callbacks.executor()));
     membershipRef.set(membership);
-    this.outliers = new EjectedEndpoints(node.random(), node.ticker());
+    this.outliers = new EjectedEndpoints(node.random, node.ticker);
     this.endpoints =
         new EndpointDirectory(
             membership.registry().snapshot(),
-            new Balancers(node.random()),
+            new Balancers(node.random),
             outliers::newDetector,
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
-            node.ticker()::nowNanos);
+            node.ticker::nowNanos);
     plan.policies().onChange(endpoints::reconfigure);
     this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, accessGate, started);
     this.evidence = new CallerEvidence(endpoints);
-    this.authorization = new HostingAuthorization(endpoints, node.callbacks().executor());
+    this.authorization = new HostingAuthorization(endpoints, node.callbacks.executor());
     this.links =
         new LinkDirectory(
-            new LocalLink(host, node.ticker()),
-            new LocalLink(host, node.ticker()),
+            new LocalLink(host, node.ticker),
+            new LocalLink(host, node.ticker),
             transport,
             endpoints,
-            node.ticker());
+            node.ticker);
     events.setReceivers(links, outliers, authorization);
     this.controller =
         PolicyController.start(
-            node.actors(),
+            node.actors,
             plan.policies(),
             plan.settings().policies().directory(),
             membership.registry()::snapshot,
@@ -124,28 +124,26 @@ final class NodeNetwork {
 
   private static Host host(NodePlan plan, NodeSystem node, AccessGate accessGate) {
     return new Host(
-        node.actors(),
-        node.ticker(),
+        node.actors,
+        node.ticker,
         plan.policies(),
-        node.dispatchers(),
-        new HostMetrics(node.metrics()),
+        node.dispatchers,
+        new HostMetrics(node.metrics),
         new HostStreams(
-            node.streams(),
-            node.config().subscribeTimeout(),
-            plan.settings().drain().streamTimeout()),
-        name -> codec(name, node.references()),
+            node.streams, node.config.subscribeTimeout(), plan.settings().drain().streamTimeout()),
+        name -> codec(name, node.references),
         accessGate,
-        node.telemetry().tracing());
+        node.telemetry.tracing());
   }
 
   private static AccessGate accessGate(
       NodePlan plan, NodeSystem node, Supplier<Optional<Membership>> membership) {
     CallingNode unproven = node.asCaller(PeerIdentity.UNPROVEN);
     return new AccessGate(
-        node.tls().map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
+        node.tls.map(clusterTls -> clusterTls.self(node::asCaller)).orElse(() -> unproven),
         plan.settings().profile() == NodeSettings.Profile.PROD,
         new CallerGroupLookup(membership, plan.policies()::groups),
-        node.metrics().access()::denialCounter);
+        node.metrics.access()::denialCounter);
   }
 
   private static Optional<PayloadCodec> codec(String codec, ActorReferences references) {
@@ -171,11 +169,7 @@ final class NodeNetwork {
 
   private static LinkPeer self(NodeSystem node) {
     return new LinkPeer(
-        node.name(),
-        node.id().address(),
-        node.id().incarnation(),
-        node.settings().node().host(),
-        0);
+        node.name, node.id.address(), node.id.incarnation(), node.settings.node().host(), 0);
   }
 
   /** Returns the descriptor that this node publishes in the registry. */
@@ -185,13 +179,13 @@ final class NodeNetwork {
 
   private static NodeDescriptor descriptor(
       NodeSystem node, NettyLinkTransport transport, int httpPort, int adminPort) {
-    NodeSettings.Node settings = node.settings().node();
+    NodeSettings.Node settings = node.settings.node();
     // Advertise the configured port rather than the bound port, because they differ behind a port
     // mapping such as NAT.
-    int advertisedPort = node.settings().link().port();
+    int advertisedPort = node.settings.link().port();
     return new NodeDescriptor(
-        node.id(),
-        node.name(),
+        node.id,
+        node.name,
         settings.zone(),
         settings.version(),
         settings.labels(),
@@ -215,49 +209,5 @@ final class NodeNetwork {
                 new MeshMember(
                     node.name(), node.id().address(), !snapshot.unreachable().contains(node.id())))
         .toList();
-  }
-
-  AccessGate accessGate() {
-    return accessGate;
-  }
-
-  Host host() {
-    return host;
-  }
-
-  NettyLinkTransport transport() {
-    return transport;
-  }
-
-  Membership membership() {
-    return membership;
-  }
-
-  EjectedEndpoints outliers() {
-    return outliers;
-  }
-
-  EndpointDirectory endpoints() {
-    return endpoints;
-  }
-
-  CallerEvidence evidence() {
-    return evidence;
-  }
-
-  HostingAuthorization authorization() {
-    return authorization;
-  }
-
-  NodeRemoteClusters remoteClusters() {
-    return remoteClusters;
-  }
-
-  LinkDirectory links() {
-    return links;
-  }
-
-  PolicyController controller() {
-    return controller;
   }
 }

@@ -96,9 +96,9 @@ final class NodeParts {
     var pools =
         MonitoredPools.of(
             system(),
-            node.dispatchers(),
+            node.dispatchers,
             loops().all(),
-            List.of(node.callbacks().executor(), clients.completions()));
+            List.of(node.callbacks.executor(), clients.completions()));
     this.vitals =
         started.addSync(
             "vitals", StopPhase.MONITOR, new NodeVitals(ticker(), pools), NodeVitals::close);
@@ -113,7 +113,7 @@ final class NodeParts {
             durable.persistence.reminders(),
             this::entities,
             durable.views,
-            new StoredDataAccess(network.accessGate(), plan.policies()));
+            new StoredDataAccess(network.accessGate, plan.policies()));
     var threads = new HealthThreads(durable.node.blocking(), node::schedule, random());
     this.health =
         started.add(
@@ -129,52 +129,52 @@ final class NodeParts {
 
   private static Externals externals(
       NodePlan plan, NodeSystem node, NodeNetwork network, Clients clients) {
-    Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
+    Executor blocking = node.actors.dispatchers().lookup(DispatcherSelector.blocking());
     return new Externals(
-        node.actors(),
+        node.actors,
         plan.application().getConfig("actormesh.external"),
         new ExternalEnvironment(
-            node.loops(),
-            new HttpTransport(node.loops(), node.ticker(), blocking),
-            node.ticker(),
-            node.random(),
+            node.loops,
+            new HttpTransport(node.loops, node.ticker, blocking),
+            node.ticker,
+            node.random,
             node::schedule,
-            node.callbacks().executor(),
+            node.callbacks.executor(),
             clients,
-            network.endpoints(),
+            network.endpoints,
             plan.policies(),
-            network.accessGate()));
+            network.accessGate));
   }
 
   private static ClientEnvironment environment(
       NodePlan plan, NodeSystem node, NodeNetwork network, QuotaNode quotas, OwnGroups groups) {
     return new ClientEnvironment(
         new ClientEnvironment.Node(
-            node.name(),
-            node.ticker(),
-            node.random(),
+            node.name,
+            node.ticker,
+            node.random,
             node::schedule,
             plan.settings().node().faults(),
             groups,
-            HedgeTimer.on(node.loops())),
+            HedgeTimer.on(node.loops)),
         new ClientEnvironment.Routing(
-            network.endpoints()::route, network.links()::linkTo, plan.policies(), quotas),
+            network.endpoints::route, network.links::linkTo, plan.policies(), quotas),
         new ClientEnvironment.Encoding(
-            name -> Codecs.named(name, node.references()),
+            name -> Codecs.named(name, node.references),
             PooledByteBufAllocator.DEFAULT,
             new ClientStreams(
-                node.streams(), PooledByteBufAllocator.DEFAULT, node.config().subscribeTimeout()),
-            node.actors().ignoreRef()),
+                node.streams, PooledByteBufAllocator.DEFAULT, node.config.subscribeTimeout()),
+            node.actors.ignoreRef()),
         new ClientEnvironment.Futures(
-            node.callbacks().executor(),
-            node.callbacks().completions(),
+            node.callbacks.executor(),
+            node.callbacks.completions(),
             CallbackExecutor.MAX_COMPLETION_THREADS),
         new ClientEnvironment.Observation(
-            node.metrics(),
+            node.metrics,
             CallContexts::of,
-            network.host().overloadPropagation(),
-            node.tap(),
-            node.telemetry().tracing()));
+            network.host.overloadPropagation(),
+            node.tap,
+            node.telemetry.tracing()));
   }
 
   OpenPorts ports() {
@@ -211,15 +211,15 @@ final class NodeParts {
   }
 
   String name() {
-    return node.name();
+    return node.name;
   }
 
   NodeId id() {
-    return node.id();
+    return node.id;
   }
 
   Ticker ticker() {
-    return node.ticker();
+    return node.ticker;
   }
 
   /** Converts a {@link Ticker} reading, in nanoseconds, to wall-clock time. */
@@ -228,31 +228,31 @@ final class NodeParts {
   }
 
   RandomGenerator random() {
-    return node.random();
+    return node.random;
   }
 
   LinkLoops loops() {
-    return node.loops();
+    return node.loops;
   }
 
   ActorSystem<Void> system() {
-    return node.actors();
+    return node.actors;
   }
 
   PrometheusExporter exporter() {
-    return node.exporter();
+    return node.exporter;
   }
 
   CallMetrics metrics() {
-    return node.metrics();
+    return node.metrics;
   }
 
   Telemetry telemetry() {
-    return node.telemetry();
+    return node.telemetry;
   }
 
   CallTap tap() {
-    return node.tap();
+    return node.tap;
   }
 
   /**
@@ -260,7 +260,7 @@ final class NodeParts {
    * disabled.
    */
   Optional<ClusterTls> tls() {
-    return node.tls();
+    return node.tls;
   }
 
   int clusterPort() {
@@ -268,51 +268,51 @@ final class NodeParts {
   }
 
   FormationSettings formation() {
-    return node.config().formation();
+    return node.config.formation();
   }
 
   Optional<RemovalExit> removalExit() {
-    return node.config().removalExit();
+    return node.config.removalExit();
   }
 
   Host host() {
-    return network.host();
+    return network.host;
   }
 
   NettyLinkTransport transport() {
-    return network.transport();
+    return network.transport;
   }
 
   Membership membership() {
-    return network.membership();
+    return network.membership;
   }
 
   EndpointDirectory endpoints() {
-    return network.endpoints();
+    return network.endpoints;
   }
 
   CallerEvidence evidence() {
-    return network.evidence();
+    return network.evidence;
   }
 
   EjectedEndpoints outliers() {
-    return network.outliers();
+    return network.outliers;
   }
 
   HostingAuthorization authorization() {
-    return network.authorization();
+    return network.authorization;
   }
 
   LinkDirectory links() {
-    return network.links();
+    return network.links;
   }
 
   NodeRemoteClusters remoteClusters() {
-    return network.remoteClusters();
+    return network.remoteClusters;
   }
 
   PolicyController controller() {
-    return network.controller();
+    return network.controller;
   }
 
   /** Returns all nodes of the mesh, including this node. */
@@ -326,7 +326,7 @@ final class NodeParts {
   }
 
   ServiceDirectory directory() {
-    return new ServiceDirectory(network.membership().registry(), network.endpoints());
+    return new ServiceDirectory(network.membership.registry(), network.endpoints);
   }
 
   QuotaNode quotas() {
@@ -347,10 +347,10 @@ final class NodeParts {
   /** Returns the components that warm-up requests pass through. */
   WarmUp.Node warmUp() {
     return new WarmUp.Node(
-        node.actors(),
-        node.loops(),
-        node.dispatchers(),
-        node.streams(),
+        node.actors,
+        node.loops,
+        node.dispatchers,
+        node.streams,
         environment,
         plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()));
   }

@@ -29,15 +29,15 @@ final class NodeRemoteClusters {
       StartedParts started) {
     this.policies = plan.policies();
     this.endpoints = endpoints;
-    Executor blocking = node.actors().dispatchers().lookup(DispatcherSelector.blocking());
+    Executor blocking = node.actors.dispatchers().lookup(DispatcherSelector.blocking());
     RemoteEnvironment environment =
         new RemoteEnvironment(
-            new HttpTransport(node.loops(), node.ticker(), blocking),
-            node.loops(),
-            node.ticker(),
+            new HttpTransport(node.loops, node.ticker, blocking),
+            node.loops,
+            node.ticker,
             policies,
             access,
-            node.config().subscribeTimeout());
+            node.config.subscribeTimeout());
     this.clusters =
         started.add(
             "remote clusters",

@@ -39,23 +39,25 @@ final class NodeSystem {
   /** The grace period for the event loops to finish their tasks after the links have closed. */
   private static final Duration LOOP_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
-  private final NodeSettings settings;
-  private final NodeConfig config;
-  private final Ticker ticker = Ticker.system();
-  private final RandomGenerator random = new ThreadSafeRandom();
-  private final CallTap tap;
-  private final CallbackExecutor callbacks;
-  private final LinkLoops loops;
-  private final ActorSystem<Void> actors;
-  private final NodeId id;
-  private final String name;
-  private final CallMetrics metrics;
-  private final PrometheusExporter exporter;
-  private final Telemetry telemetry;
-  private final HostDispatchers dispatchers;
-  private final StreamRunner streams;
-  private final ActorReferences references;
-  private final Optional<ClusterTls> tls;
+  final NodeSettings settings;
+  final NodeConfig config;
+  final Ticker ticker = Ticker.system();
+  final RandomGenerator random = new ThreadSafeRandom();
+  final CallTap tap;
+  final CallbackExecutor callbacks;
+  final LinkLoops loops;
+  final ActorSystem<Void> actors;
+  final NodeId id;
+  final String name;
+  final CallMetrics metrics;
+  final PrometheusExporter exporter;
+  final Telemetry telemetry;
+  final HostDispatchers dispatchers;
+  final StreamRunner streams;
+  final ActorReferences references;
+
+  /** The mutual TLS credentials for traffic between nodes, or empty if cluster TLS is disabled. */
+  final Optional<ClusterTls> tls;
 
   /**
    * Starts the components, and registers each one with {@code started} so that it is stopped on
@@ -171,79 +173,7 @@ final class NodeSystem {
     return new CallingNode(name, id.address(), id.incarnation(), identity);
   }
 
-  NodeSettings settings() {
-    return settings;
-  }
-
-  NodeConfig config() {
-    return config;
-  }
-
-  Ticker ticker() {
-    return ticker;
-  }
-
-  RandomGenerator random() {
-    return random;
-  }
-
-  CallTap tap() {
-    return tap;
-  }
-
-  CallbackExecutor callbacks() {
-    return callbacks;
-  }
-
-  LinkLoops loops() {
-    return loops;
-  }
-
-  ActorSystem<Void> actors() {
-    return actors;
-  }
-
-  NodeId id() {
-    return id;
-  }
-
-  String name() {
-    return name;
-  }
-
   int clusterPort() {
     return port(id);
-  }
-
-  PrometheusExporter exporter() {
-    return exporter;
-  }
-
-  CallMetrics metrics() {
-    return metrics;
-  }
-
-  Telemetry telemetry() {
-    return telemetry;
-  }
-
-  HostDispatchers dispatchers() {
-    return dispatchers;
-  }
-
-  ActorReferences references() {
-    return references;
-  }
-
-  StreamRunner streams() {
-    return streams;
-  }
-
-  /**
-   * Returns the mutual TLS credentials for traffic between nodes, or empty if cluster TLS is
-   * disabled.
-   */
-  Optional<ClusterTls> tls() {
-    return tls;
   }
 }
