@@ -5,49 +5,26 @@ import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.IngressTls;
-import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.RuleFindings;
-import io.actormesh.runtime.ingress.cluster.ClusterIngress;
-import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
-import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
-import io.actormesh.runtime.ingress.http.DateHeader;
-import io.actormesh.runtime.ingress.http.FrameLimits;
 import io.actormesh.runtime.ingress.http.HttpServer;
-import io.actormesh.runtime.ingress.http.HttpServerContext;
-import io.actormesh.runtime.ingress.http.ProxyHeaderRejection;
-import io.actormesh.runtime.ingress.http.WebSocketLimits;
-import io.actormesh.runtime.ingress.route.RouteTable;
-import io.actormesh.runtime.ingress.stream.OpenStreams;
-import io.actormesh.runtime.ingress.stream.StreamRequestHandler;
-import io.actormesh.runtime.ingress.stream.StreamResponses;
 import io.actormesh.runtime.ingress.stream.StreamShutdown;
-import io.actormesh.runtime.ingress.stream.WebSocketHandler;
-import io.actormesh.runtime.memory.BufferBudget;
-import io.actormesh.runtime.memory.DefaultLimits;
-import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryUsage;
-import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
-import io.actormesh.throttle.share.SharedLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -62,37 +39,17 @@ public final class Ingress {
   private final ActorSystem<?> system;
   private final IngressSettings settings;
   private final HttpServer server;
-  private final SharedLimit limiter;
-  private final ClientConnections clients;
+  private final IngressParts parts;
   private final Cancellable sweepTask;
-  private final IngressAuthorization authorization;
   private final StreamShutdown streams;
-  private final Optional<IngressTls> tls;
-  private final Budgets budgets;
-  private final AttachedRoutes attached;
 
-  private record Budgets(MemoryBudget bodies, BufferBudget buffers, SharedLimit streams) {}
-
-  private Ingress(
-      ActorSystem<?> system,
-      IngressSettings settings,
-      HttpServer server,
-      SharedLimit limiter,
-      ClientConnections clients,
-      IngressAuthorization authorization,
-      StreamShutdown streams,
-      Optional<IngressTls> tls,
-      Budgets budgets,
-      AttachedRoutes attached) {
-    this.attached = attached;
-    this.budgets = budgets;
-    this.system = system;
-    this.settings = settings;
+  private Ingress(IngressParts parts, HttpServer server) {
+    this.parts = parts;
+    this.system = parts.system;
+    this.settings = parts.settings;
     this.server = server;
-    this.limiter = limiter;
-    this.clients = clients;
-    this.streams = streams;
-    this.tls = tls;
+    this.streams = new StreamShutdown(system, parts.streams, parts.wiring.ticker());
+    parts.tls.ifPresent(loaded -> loaded.watch(system));
     Duration sweep = settings.connections().sweepInterval();
     this.sweepTask =
         system
@@ -101,11 +58,10 @@ public final class Ingress {
                 sweep,
                 sweep,
                 () -> {
-                  clients.sweep();
+                  parts.clients.sweep();
                   server.sweep();
                 },
                 system.executionContext());
-    this.authorization = authorization;
   }
 
   /** Starts an ingress that serves only generated routes. */
@@ -144,150 +100,24 @@ public final class Ingress {
       List<Route> applicationRoutes,
       List<? extends IngressExtension> extensions,
       IngressWiring wiring) {
-    ResourceLimits jvm = ResourceLimits.ofJvm();
-    ConnectionCapacity capacity =
-        ConnectionCapacity.of(
-            settings.connections().max(), jvm, settings.listener().tls().isPresent());
-    SharedLimit limiter =
-        newLimit(
-            "ingress.max-in-flight",
-            settings.requests().maxInFlight(),
-            DefaultLimits.ingressRequests(capacity.max()),
-            wiring);
-    SharedLimit streamLimit =
-        newLimit(
-            OpenStreams.LIMIT,
-            settings.stream().maxOpen(),
-            DefaultLimits.ingressStreams(capacity.max()),
-            wiring);
-    RequestMessages messages = new RequestMessages(settings);
-    RequestCompletion completion = new RequestCompletion(limiter, wiring, messages, settings);
-    Materializer materializer = SystemMaterializer.get(system).materializer();
-    RouteTable routes = new RouteTable(services);
-    IngressAuthorization authorization =
-        IngressAuthorization.of(system, settings.security(), routes, wiring);
-    Budgets budgets =
-        new Budgets(
-            new MemoryBudget(
-                "request-bodies",
-                jvm.requestBodies(),
-                wiring.ticker(),
-                wiring.observer()::onLimitHeld),
-            new BufferBudget("ingress-buffers", jvm.ingressBuffers(), wiring.ticker()),
-            streamLimit);
-    RequestBody bodies = new RequestBody(settings, materializer, budgets.bodies(), completion);
-    ClientConnections clients =
-        new ClientConnections(
-            settings.connections(),
-            capacity,
-            budgets.buffers(),
-            wiring.observer(),
-            wiring.ticker());
-    OpenStreams streams = new OpenStreams(streamLimit, wiring.ticker());
-    StreamResponses streamResponses =
-        new StreamResponses(system, messages, completion, settings.stream(), wiring.ticker());
-    WebSocketHandler webSockets =
-        new WebSocketHandler(
-            settings, streams, messages, completion, streamResponses, wiring.ticker());
-    IngressContext context =
-        new IngressContext(
-            system, settings, wiring, services, limiter, completion, bodies, streams);
-    AttachedRoutes attached = new AttachedRoutes(context, extensions);
-    ApplicationRequestHandler application =
-        applicationRoutes.isEmpty()
-            ? null
-            : new ApplicationRequestHandler(
-                new ApplicationRoutes(
-                    system,
-                    applicationRoutes,
-                    settings,
-                    (int) limiter.limit(),
-                    streams,
-                    wiring.ticker()),
-                context);
-    IngressHandler ingress =
-        new IngressHandler(
-            context,
-            routes,
-            messages,
-            authorization.authorizer(),
-            new StreamRequestHandler(
-                routes, streams, bodies, messages, completion, streamResponses, webSockets),
-            attached,
-            application);
-    ClusterIngress clusters =
-        extensions.stream()
-            .filter(ClusterIngress.class::isInstance)
-            .map(ClusterIngress.class::cast)
-            .findAny()
-            .orElse(null);
-    Optional<IngressTls> tls =
-        settings
-            .listener()
-            .tls()
-            .map(
-                files ->
-                    IngressTls.load(
-                        "ingress",
-                        files,
-                        settings.listener().http2(),
-                        wiring.clock(),
-                        clusters == null ? null : clusters::clientAuthorities));
-    HttpServerContext server =
-        new HttpServerContext(
-            clusters == null ? ingress::handle : clusters.withHealthChecks(ingress::handle),
-            settings.listener().http2(),
-            settings.http().h2cUpgrade(),
-            tls.<Supplier<SSLEngine>>map(loaded -> loaded::newEngine).orElse(null),
-            settings.requests().timeout(),
-            clients,
-            settings.security().limits(),
-            FrameLimits.of(
-                settings.security().limits(),
-                settings.http().maxConcurrentStreams(),
-                (int) (limiter.limit() + streamLimit.limit()),
-                wiring),
-            new WebSocketLimits(
-                settings.stream().maxElement(),
-                settings.stream().pingInterval(),
-                settings.stream().writeTimeout(),
-                settings.stream().minReadRate()),
-            new ClientAddresses(settings.security().trustedProxies()),
-            new ProxyHeaderRejection(wiring.ticker()),
-            new DateHeader(wiring.clock()),
-            materializer);
-    tls.ifPresent(loaded -> wiring.observer().registerCertificate(loaded::snapshot));
-    ConnectionAdmission admission =
-        new ConnectionAdmission(system, settings, clients, wiring.observer(), wiring.ticker());
-    return authorization
+    var parts = new IngressParts(system, settings, services, applicationRoutes, extensions, wiring);
+    var admission =
+        new ConnectionAdmission(
+            system, settings, parts.clients, wiring.observer(), wiring.ticker());
+    String host = settings.listener().host();
+    int port = settings.listener().port();
+    return parts
+        .authorization
         .start(system)
         .thenCompose(
-            fetched ->
-                HttpServer.bind(
-                    wiring.loops(),
-                    settings.listener().host(),
-                    settings.listener().port(),
-                    server,
-                    admission))
+            fetched -> HttpServer.bind(wiring.loops(), host, port, parts.server, admission))
         .handle(
             (bound, failure) -> {
               if (failure != null) {
-                authorization.close();
+                parts.authorization.close();
                 throw new CompletionException(bindFailure(settings, failure));
               }
-              tls.ifPresent(loaded -> loaded.watch(system));
-              StreamShutdown drain = new StreamShutdown(system, streams, wiring.ticker());
-              return new Ingress(
-                  system,
-                  settings,
-                  bound,
-                  limiter,
-                  clients,
-                  authorization,
-                  drain,
-                  tls,
-                  budgets,
-                  attached);
+              return new Ingress(parts, bound);
             });
   }
 
@@ -336,8 +166,8 @@ public final class Ingress {
    * or a JWKS.
    */
   public List<String> warnings() {
-    List<String> all = new ArrayList<>(tls.map(IngressTls::warnings).orElse(List.of()));
-    all.addAll(authorization.warnings());
+    List<String> all = new ArrayList<>(parts.tls.map(IngressTls::warnings).orElse(List.of()));
+    all.addAll(parts.authorization.warnings());
     return all;
   }
 
@@ -346,19 +176,19 @@ public final class Ingress {
    */
   public List<HardLimitUsage> limitUsage() {
     return List.of(
-        HardLimitUsage.of(limiter),
-        new HardLimitUsage("ingress.max-connections", clients.max(), connections()),
-        HardLimitUsage.of(budgets.streams()));
+        HardLimitUsage.of(parts.limiter),
+        new HardLimitUsage("ingress.max-connections", parts.clients.max(), connections()),
+        HardLimitUsage.of(parts.streamLimit));
   }
 
   /** Returns a supplier of usage statistics for each memory budget of the ingress. */
   public List<Supplier<MemoryUsage>> memoryBudgets() {
-    return List.of(budgets.bodies()::usage, budgets.buffers()::usage);
+    return List.of(parts.bodyBudget::usage, parts.buffers::usage);
   }
 
   /** Returns the number of in-flight requests. */
   public int inFlight() {
-    return (int) limiter.used();
+    return (int) parts.limiter.used();
   }
 
   /**
@@ -366,7 +196,7 @@ public final class Ingress {
    * method iterates over all connections.
    */
   public int connections() {
-    return clients.count();
+    return parts.clients.count();
   }
 
   /** Returns the number of open streams. */
@@ -384,7 +214,7 @@ public final class Ingress {
    * @return a stage that completes when the configured quiet period has elapsed
    */
   public CompletionStage<Done> drain() {
-    attached.onDrain();
+    parts.attached.onDrain();
     server.startDrain();
     streams.abortAfter(settings.stream().drainTimeout());
     CompletableFuture<Done> quietPeriodElapsed = new CompletableFuture<>();
@@ -407,7 +237,7 @@ public final class Ingress {
    * @return a stage that completes when all connections are closed
    */
   public CompletionStage<Done> terminate(Duration hardDeadline) {
-    authorization.close();
+    parts.authorization.close();
     return server
         .unbind()
         .thenCompose(unbound -> streams.end(hardDeadline))
@@ -418,12 +248,6 @@ public final class Ingress {
   /** Calls {@link #drain} and then {@link #terminate} with the configured drain timeout. */
   public CompletionStage<Done> stop() {
     return drain().thenCompose(quiet -> terminate(settings.drain().timeout()));
-  }
-
-  private static SharedLimit newLimit(String name, int configured, int auto, IngressWiring wiring) {
-    boolean isDefault = configured == DefaultLimits.AUTO;
-    return new SharedLimit(
-        name, isDefault ? auto : configured, isDefault, wiring.observer()::onLimitHeld);
   }
 
   private static IllegalStateException bindFailure(IngressSettings settings, Throwable failure) {
