@@ -3,6 +3,7 @@ package io.actormesh.runtime.stream;
 import io.actormesh.runtime.codec.ElementCodec;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.runtime.link.stream.RejectedStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.Optional;
@@ -61,18 +62,10 @@ public final class ElementPublisher implements Flow.Publisher<ByteBuf> {
   }
 
   private static void fail(Flow.Subscriber<? super ByteBuf> subscriber, Throwable failure) {
-    subscriber.onSubscribe(new NoopSubscription());
-    subscriber.onError(
+    RejectedStream.fail(
+        subscriber,
         failure instanceof StreamFailure
             ? failure
             : new StreamFailure(StreamFault.INTERNAL, failure.toString()));
-  }
-
-  private static final class NoopSubscription implements Flow.Subscription {
-    @Override
-    public void request(long elements) {}
-
-    @Override
-    public void cancel() {}
   }
 }

@@ -106,7 +106,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void request(long count) {
-    demand += count;
+    demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
     if (subscription != null) {
       subscription.request(count);
     }

@@ -1,46 +1,70 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.actormesh.runtime.external.http.ResponseStream;
 import io.actormesh.runtime.external.http.UpstreamFailure;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.actormesh.test.PublisherContract;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.reactivestreams.FlowAdapters;
 import org.reactivestreams.Subscriber;
 
-/** Tests how a streamed response is checked against its declared length. */
-class ResponseRelayTest {
+class ResponseRelayTest extends PublisherContract<ByteString> {
 
-  @ParameterizedTest
-  @CsvSource({"-1, end", "4, end", "5, mismatch", "3, mismatch"})
-  void bodyMustHaveItsDeclaredLength(long declared, String outcome) {
-    Events events = new Events();
-    ResponseRelay relay =
-        new ResponseRelay(ImmediateEventExecutor.INSTANCE, new IdleStream(), declared, events);
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final SubmissionPublisher<ByteString> source = new SubmissionPublisher<>(tasks::add, 8);
+  private final ResponseRelay relay =
+      new ResponseRelay(ImmediateEventExecutor.INSTANCE, new Body(), -1, new Events());
+  private boolean clientGone;
 
-    relay.onNext(ByteString.fromString("ab"));
-    relay.onNext(ByteString.fromString("cd"));
-    relay.onComplete();
-
-    assertThat(events.received).startsWith(outcome);
+  @Override
+  protected Flow.Publisher<ByteString> open() throws Exception {
+    return FlowAdapters.toFlowPublisher(relay);
   }
 
-  private static final class IdleStream implements ResponseStream {
+  @Override
+  protected void emit(String text) throws Exception {
+    source.submit(ByteString.fromString(text));
+  }
 
-    @Override
-    public void subscribe(Subscriber<? super ByteString> subscriber) {}
+  @Override
+  protected void end(boolean normally) throws Exception {
+    if (normally) {
+      source.close();
+    } else {
+      source.closeExceptionally(new IOException());
+    }
+  }
 
+  @Override
+  protected String read(ByteString element) {
+    return element.utf8String();
+  }
+
+  @Override
+  protected boolean isReleased() {
+    return clientGone;
+  }
+
+  @Override
+  protected void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  private final class Body implements ResponseStream {
     @Override
-    public HttpHeaders trailers() {
-      return EmptyHttpHeaders.INSTANCE;
+    public void subscribe(Subscriber<? super ByteString> reader) {
+      FlowAdapters.toPublisher(source).subscribe(reader);
     }
 
     @Override
@@ -50,29 +74,28 @@ class ResponseRelayTest {
     public void whenEnded(Consumer<@Nullable UpstreamFailure> listener) {}
   }
 
-  private static final class Events implements ResponseRelay.Listener {
-
-    final List<String> received = new ArrayList<>();
-
+  private final class Events implements ResponseRelay.Listener {
     @Override
     public void onResponseChunk(int bytes) {}
 
     @Override
     public void onResponseEnd(HttpHeaders trailers) {
-      received.add("end");
+      relay.end(List.of());
     }
 
     @Override
     public void onResponseFailure(Throwable cause) {
-      received.add("failure");
+      relay.end(null);
     }
 
     @Override
     public void onLengthMismatch() {
-      received.add("mismatch");
+      relay.end(null);
     }
 
     @Override
-    public void onClientGone() {}
+    public void onClientGone() {
+      clientGone = true;
+    }
   }
 }
