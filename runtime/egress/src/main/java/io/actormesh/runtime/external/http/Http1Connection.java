@@ -2,6 +2,7 @@ package io.actormesh.runtime.external.http;
 
 import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,6 +15,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequestEncoder;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -30,7 +32,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private final ConnectionPool pool;
   private final Channel channel;
   private final Http1Decoder decoder = new Http1Decoder();
-  private final Http1Encoder encoder;
+  private final String origin;
   private final Runnable flush;
   private @Nullable ClientExchange exchange;
 
@@ -50,7 +52,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
   private Http1Connection(ConnectionPool pool, Channel channel, String origin) {
     this.pool = pool;
     this.channel = channel;
-    this.encoder = new Http1Encoder(channel.alloc(), origin, pool.upstream().authority());
+    this.origin = origin;
     this.flush = channel::flush;
     this.idleSinceNanos = pool.upstream().nowNanos();
   }
@@ -62,7 +64,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
    */
   static Http1Connection install(ConnectionPool pool, Channel channel, String origin) {
     Http1Connection connection = new Http1Connection(pool, channel, origin);
-    channel.pipeline().addLast(connection.decoder, connection);
+    channel.pipeline().addLast(new HttpRequestEncoder(), connection.decoder, connection);
     return connection;
   }
 
@@ -95,13 +97,14 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
     next.attach(this);
     UpstreamRequest request = next.request();
     decoder.onRequest(request.method());
+    var message = RequestHeads.http1(request, origin, pool.upstream().authority());
     if (request.stream() == null) {
-      requestWritten = channel.write(encoder.start(request));
+      requestWritten = channel.write(message);
       // The flush follows the other reads of this event loop iteration. Sending their requests
       // back to back keeps the CPU caches warm and wakes the server less often.
       next.enqueue(flush);
     } else {
-      var unused = channel.writeAndFlush(encoder.start(request));
+      var unused = channel.writeAndFlush(message);
       if (!request.isUpgrade()) {
         next.startBody();
       }
@@ -110,12 +113,12 @@ final class Http1Connection extends ChannelInboundHandlerAdapter implements Pool
 
   @Override
   public ChannelFuture writeChunk(ByteString chunk) {
-    return channel.writeAndFlush(encoder.chunk(chunk));
+    return channel.writeAndFlush(Unpooled.wrappedBuffer(chunk.toArrayUnsafe()));
   }
 
   @Override
   public void finishRequest(HttpHeaders requestTrailers) {
-    requestWritten = channel.writeAndFlush(encoder.finish(requestTrailers));
+    requestWritten = channel.writeAndFlush(RequestHeads.http1Trailers(requestTrailers));
     if (upgraded) {
       // The server still gets to read what was sent, which a full close could discard.
       requestWritten.addListener(

@@ -1,9 +1,20 @@
 package io.actormesh.runtime.external.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
@@ -11,7 +22,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the head of a request, and converts it to HTTP/2 headers. */
+/** Validates the head of a request, and converts it to Netty's model. */
 final class RequestHeads {
 
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
@@ -67,6 +78,45 @@ final class RequestHeads {
     };
   }
 
+  /**
+   * Returns an HTTP/1.1 request, with its body unless that is streamed.
+   *
+   * @param origin the scheme and authority for the absolute form of the target, or an empty string
+   */
+  @SuppressWarnings(
+      "deprecation") // Older versions of Netty 4.1 lack the constructor's replacement.
+  static HttpRequest http1(UpstreamRequest request, String origin, String defaultAuthority) {
+    HttpHeaders headers = new DefaultHttpHeaders(false);
+    headers.add(HttpHeaderNames.HOST, authority(request, defaultAuthority));
+    copy(request.headers(), headers::add);
+    if (acceptsTrailers(request)) {
+      headers.add("te", "trailers").add("connection", "te");
+    }
+    long length = contentLength(request);
+    if (request.isUpgrade()) {
+      headers.add("upgrade", "websocket").add("connection", "upgrade");
+    } else if (length >= 0) {
+      headers.add(HttpHeaderNames.CONTENT_LENGTH, length);
+    } else if (request.stream() != null) {
+      headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+    }
+    HttpMethod method = HttpMethod.valueOf(request.method());
+    String target = origin + request.target();
+    if (request.stream() != null) {
+      return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, target, headers);
+    }
+    ByteBuf body = Unpooled.wrappedBuffer(request.body().toArrayUnsafe());
+    return new DefaultFullHttpRequest(
+        HttpVersion.HTTP_1_1, method, target, body, headers, EmptyHttpHeaders.INSTANCE);
+  }
+
+  /** Returns the end of a streamed body. Netty omits the trailers unless the body is chunked. */
+  static LastHttpContent http1Trailers(HttpHeaders trailers) {
+    LastHttpContent end = new DefaultLastHttpContent();
+    copy(trailers.copy().remove(HttpHeaderNames.TRAILER), end.trailingHeaders()::add);
+    return end;
+  }
+
   static Http2Headers http2(UpstreamRequest request, String scheme, String defaultAuthority) {
     Http2Headers headers =
         new DefaultHttp2Headers(false)
@@ -100,7 +150,7 @@ final class RequestHeads {
     }
   }
 
-  static boolean isSetByTransport(CharSequence name) {
+  private static boolean isSetByTransport(CharSequence name) {
     return HttpHeaderNames.HOST.contentEqualsIgnoreCase(name)
         || HttpHeaderNames.CONTENT_LENGTH.contentEqualsIgnoreCase(name)
         || HttpHeaderNames.TRANSFER_ENCODING.contentEqualsIgnoreCase(name)
@@ -111,7 +161,7 @@ final class RequestHeads {
         || PROXY_CONNECTION.contentEqualsIgnoreCase(name);
   }
 
-  static boolean acceptsTrailers(UpstreamRequest request) {
+  private static boolean acceptsTrailers(UpstreamRequest request) {
     return request.headers().containsValue(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS, true);
   }
 

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one HTTP/1.1 response. */
 final class Http1Response implements ResponseOutput {
-
-  /** The maximum size of a body that is copied into the buffer of the headers. */
-  private static final int MAX_COPIED_BYTES = 4096;
 
   private final Http1Requests requests;
   private final HttpConnection connection;
@@ -80,18 +78,9 @@ final class Http1Response implements ResponseOutput {
 
   @Override
   public ChannelFuture writeFull(HttpResponse response, byte[] body) {
-    last = requests.isLastResponse();
-    String date = connection.context().dates().now();
-    byte[] head = Http1ResponseEncoder.head(response, body.length, date, connectionHeader());
-    int length = !isHead() && Http1ResponseEncoder.allowsContent(response) ? body.length : 0;
-    ByteBuf bytes =
-        length > MAX_COPIED_BYTES
-            ? Unpooled.wrappedBuffer(head, body)
-            : ctx.alloc()
-                .ioBuffer(head.length + length)
-                .writeBytes(head)
-                .writeBytes(body, 0, length);
-    ChannelFuture written = ctx.writeAndFlush(bytes);
+    HttpHeaders headers = headers(response, OptionalLong.of(body.length));
+    ByteBuf content = isHead() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body);
+    ChannelFuture written = ctx.writeAndFlush(ResponseHead.full(response, headers, content));
     completeAfter(written);
     return written;
   }
@@ -121,16 +110,14 @@ final class Http1Response implements ResponseOutput {
       return;
     }
     TunnelInput.install(ctx, tunnel, connection.client().buffers());
-    var unused =
-        ctx.writeAndFlush(
-            Unpooled.wrappedBuffer(
-                Http1ResponseEncoder.head(
-                    response, 0, connection.context().dates().now(), "Upgrade")));
+    HttpHeaders headers = headers(response, OptionalLong.of(0)).set("Connection", "Upgrade");
+    var unused = ctx.writeAndFlush(ResponseHead.full(response, headers, Unpooled.EMPTY_BUFFER));
+    ctx.pipeline().remove(HttpResponseEncoder.class);
   }
 
   private HttpHeaders headers(HttpResponse response, OptionalLong length) {
     boolean closeDelimited = length.isEmpty() && isHttp10();
-    last = requests.isLastResponse() || closeDelimited;
+    last = tunneled || requests.isLastResponse() || closeDelimited;
     HttpHeaders headers = ResponseHead.http1(response, connection.context().dates(), length);
     String value = connectionHeader();
     if (value != null) {

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -160,7 +161,7 @@ final class HttpConnection implements ConnectionAdmission.PendingConnection {
   void addHttp1() {
     add(new FramingGuard(context, newClaim()));
     add(newRequestDecoder());
-    add(new Http1ResponseEncoder());
+    add(new HttpResponseEncoder());
     add(new Http1Requests(this, clientAddress));
   }
 

@@ -1,8 +1,13 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
 import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -25,13 +30,18 @@ final class ResponseHead {
         : new HttpResponseStatus(status.code(), response.status().reason());
   }
 
+  static FullHttpResponse full(HttpResponse response, HttpHeaders headers, ByteBuf content) {
+    return new DefaultFullHttpResponse(
+        HttpVersion.HTTP_1_1, status(response), content, headers, EmptyHttpHeaders.INSTANCE);
+  }
+
   /** Returns the HTTP/1.1 headers of a response, except for {@code Connection}. */
   static HttpHeaders http1(HttpResponse response, DateHeader dates, OptionalLong length) {
     HttpHeaders headers = newUnvalidatedHeaders();
     for (HttpHeader header : response.getHeaders()) {
       headers.add(header.name(), requireSingleLine(header.value()));
     }
-    headers.set("Date", dates.now());
+    headers.remove("Transfer-Encoding").set("Date", dates.now());
     if (hasBody(response)) {
       if (hasContentType(response, length)) {
         headers.set("Content-Type", contentType(response));
