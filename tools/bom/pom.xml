@@ -26,6 +26,7 @@
     <!-- The highest patch release that Pekko, Pekko HTTP or jackson-module-scala was built against. -->
     <scala.version>2.13.18</scala.version>
     <pekko.version>1.2.1</pekko.version>
+    <pekko-discovery.version>${pekko.version}</pekko-discovery.version>
     <pekko-http.version>1.3.0</pekko-http.version>
     <!-- All Pekko Management modules use this version. Older versions have a published vulnerability. -->
     <pekko-management.version>1.1.1</pekko-management.version>
@@ -141,6 +142,11 @@
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
         <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-discovery_${scala.binary.version}</artifactId>
+        <version>${pekko-discovery.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>

@@ -191,7 +191,14 @@ final class VersionRules {
 
   /** The library families that are checked on every node. */
   static final List<LibraryFamily> CORE =
-      List.of(PEKKO, PEKKO_HTTP, NETTY, JACKSON, JACKSON_SCALA, MICROMETER);
+      allowsMixedPekko()
+          ? List.of(PEKKO_HTTP, NETTY, JACKSON, JACKSON_SCALA, MICROMETER)
+          : List.of(PEKKO, PEKKO_HTTP, NETTY, JACKSON, JACKSON_SCALA, MICROMETER);
 
   private VersionRules() {}
+
+  /** Follows Pekko's own switch. The configuration files are not loaded yet. */
+  private static boolean allowsMixedPekko() {
+    return System.getProperty("pekko.fail-mixed-versions", "").matches("off|false|no");
+  }
 }
