@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.actormesh.runtime.client.layer.MirroredCalls;
 import io.actormesh.test.UnusedPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -274,7 +273,10 @@ class ProxyHttpTest {
 
   @Test
   void warnsOncePerReasonThatRequestsAreNotMirrored() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger(MirroredCalls.class);
+    Logger logger =
+        (Logger)
+            LoggerFactory.getLogger(
+                Class.forName("io.actormesh.runtime.client.layer.MirroredCalls"));
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     logger.addAppender(log);

@@ -103,11 +103,8 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** The span of this call, or null if the span is not recorded. */
   public @Nullable CallSpan span;
 
-  /**
-   * The entity key that the caller passed outside the message, or null. It is set before the call
-   * starts, and calls that are made on behalf of this call do not inherit it.
-   */
-  public @Nullable String entityKey;
+  /** The values that the caller has set. They are assigned before the call starts. */
+  public CallValues given = CallValues.NONE;
 
   /** The idempotency key, or null if the call has none. It is set before the call starts. */
   public @Nullable CallIdempotency idempotency;
@@ -215,10 +212,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   /** Returns the optional values for an attempt that starts now. */
   CallValues values() {
-    return CallValues.of(
+    return given.forAttempt(
         identity == null ? flow : 0,
         baggage,
-        entityKey,
         idempotency == null ? null : idempotency.key(),
         delivery == null ? null : delivery.scoped().tag());
   }
@@ -339,7 +335,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @Override
   public @Nullable String entityKey() {
-    return entityKey;
+    return given.entityKey();
   }
 
   @Override

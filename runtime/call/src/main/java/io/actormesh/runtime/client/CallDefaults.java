@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.link.CallValues;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param detached whether calls may outlive the parent call
  * @param owner the name of the calling service for calls without a parent, or null to use the
  *     node's name
- * @param entityKey the key of the target entity, or null if the client has none
+ * @param values the values that reach the serving node unchanged
  * @param idempotencyKey the idempotency key of the calls, or null
  * @param step the identity of the calls within a delivery
  */
@@ -30,13 +31,22 @@ record CallDefaults(
     @Nullable Session session,
     boolean detached,
     @Nullable String owner,
-    @Nullable String entityKey,
+    CallValues values,
     @Nullable String idempotencyKey,
     DeliveryStep step) {
 
   static final CallDefaults DEFAULT =
       new CallDefaults(
-          null, null, null, Baggage.EMPTY, null, false, null, null, null, DeliveryStep.UNNAMED);
+          null,
+          null,
+          null,
+          Baggage.EMPTY,
+          null,
+          false,
+          null,
+          CallValues.NONE,
+          null,
+          DeliveryStep.UNNAMED);
 
   CallDefaults withDeadline(Duration newDeadline) {
     return with(copy -> copy.deadline = requirePositive(newDeadline));
@@ -66,8 +76,8 @@ record CallDefaults(
     return with(copy -> copy.owner = service);
   }
 
-  CallDefaults withEntityKey(String key) {
-    return with(copy -> copy.entityKey = key);
+  CallDefaults withValues(CallValues newValues) {
+    return with(copy -> copy.values = newValues);
   }
 
   CallDefaults withIdempotencyKey(String key) {
@@ -100,7 +110,7 @@ record CallDefaults(
     @Nullable Session session = session();
     boolean detached = detached();
     @Nullable String owner = owner();
-    @Nullable String entityKey = entityKey();
+    CallValues values = values();
     @Nullable String idempotencyKey = idempotencyKey();
     DeliveryStep step = step();
 
@@ -113,7 +123,7 @@ record CallDefaults(
           session,
           detached,
           owner,
-          entityKey,
+          values,
           idempotencyKey,
           step);
     }

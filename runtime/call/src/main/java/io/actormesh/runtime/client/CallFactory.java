@@ -94,7 +94,10 @@ final class CallFactory<C> {
         resolver.resolve(service, service.operation(operation.name()), source, options);
     Call<C> call = new Call<>(path, target, message, settings, completionListener);
     call.messageBytes = options.messageBytes();
-    call.entityKey = options.entityKey() == null ? source.entityKey() : options.entityKey();
+    call.given =
+        options.entityKey() == null
+            ? source.values()
+            : source.values().withEntityKey(options.entityKey());
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;

@@ -25,7 +25,7 @@ final class DefaultsText {
 
   static String format(CallDefaults defaults) {
     StringJoiner text = new StringJoiner("&").setEmptyValue(NONE);
-    String key = defaults.entityKey();
+    String key = defaults.values().entityKey();
     if (key != null) {
       // An invalid key must remain invalid, but URL encoding would replace an unpaired surrogate.
       text.add("key=" + (HeldPartitions.validateKey("key", key).isEmpty() ? encode(key) : ""));
@@ -64,7 +64,7 @@ final class DefaultsText {
       String value = URLDecoder.decode(entry.substring(separator + 1), UTF_8);
       defaults =
           switch (name) {
-            case "key" -> defaults.withEntityKey(value);
+            case "key" -> defaults.withValues(defaults.values().withEntityKey(value));
             case "idempotency-key" -> defaults.withIdempotencyKey(value);
             case "step" -> defaults.withStep(new DeliveryStep(value, null, null));
             case "deadline" -> defaults.withDeadline(duration(value));

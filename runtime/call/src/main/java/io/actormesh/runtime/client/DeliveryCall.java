@@ -45,7 +45,7 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped) {
             field ->
                 String.valueOf(
                     field.isEmpty() || field.equals(HeldPartitions.NO_FIELD)
-                        ? call.entityKey
+                        ? call.entityKey()
                         : call.argument(field)));
     scope.add(scoped);
     return new DeliveryCall(scope, scoped);

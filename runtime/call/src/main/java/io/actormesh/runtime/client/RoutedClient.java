@@ -121,7 +121,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
 
   @Override
   public RoutedClient<C> forKey(String key) {
-    return with(defaults.withEntityKey(requireNonNull(key, "key")));
+    return with(defaults.withValues(defaults.values().withEntityKey(requireNonNull(key, "key"))));
   }
 
   @Override

@@ -35,4 +35,14 @@ public record CallValues(
         ? NONE
         : new CallValues(client, baggage, entityKey, idempotencyKey, delivery);
   }
+
+  public CallValues withEntityKey(@Nullable String key) {
+    return of(client, baggage, key, idempotencyKey, delivery);
+  }
+
+  /** Returns the caller's values together with those that the call path computes. */
+  public CallValues forAttempt(
+      int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
+    return of(clientHash, merged, entityKey, key, tag);
+  }
 }

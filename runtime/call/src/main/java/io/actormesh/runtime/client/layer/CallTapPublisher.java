@@ -69,7 +69,7 @@ final class CallTapPublisher {
         reply == null
             ? ""
             : open.body(() -> serializeOrDescribe(() -> json.tappedReply(call, reply))),
-        call.entityKey == null ? "" : call.entityKey);
+        call.entityKey() == null ? "" : call.entityKey());
   }
 
   private static String serializeOrDescribe(Supplier<byte[]> serializer) {

@@ -125,7 +125,7 @@ final class MirroredCalls {
               (mirrored, outcome) ->
                   executeOrDrop(
                       () -> compare(call, mirrored, outcome, rule, serviceStats), serviceStats));
-      copy.entityKey = call.entityKey;
+      copy.given = call.given;
       path.start(copy);
     } catch (RuntimeException e) {
       // Sending can fail if the baggage has no room for the mirror header, or if the message was
