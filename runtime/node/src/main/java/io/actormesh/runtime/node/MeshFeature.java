@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.SeparateMeshCheck;
 import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
@@ -18,6 +19,7 @@ final class MeshFeature implements Feature {
   public void validate(NodePlan plan, Findings findings) {
     NodeSettings settings = plan.settings();
     findings.addAll(SettingsCheck.checkDiscovery(settings, plan.application()));
+    SeparateMeshCheck.check(settings, plan.application()).ifPresent(findings::add);
     findings.addAll(ServicePublication.check(settings, plan.application(), plan.exposed()));
     findings.addAll(TlsSettings.check(settings, InstantSource.system()));
     boolean hasRoutes =
