@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.UnionShape;
@@ -35,6 +36,11 @@ public final class StoredSchema {
   /** Creates the schema of the types that a service passes to {@code storing(...)}. */
   public static StoredSchema of(String service, Class<?>... types) {
     return new StoredSchema(StoredType.of(service, List.of(types)));
+  }
+
+  /** Creates the schema of stored types that need the type conversions of the contract. */
+  public static StoredSchema of(ServiceContract<?> service, Class<?>... types) {
+    return new StoredSchema(StoredType.of(service.name(), List.of(types), service.conversions()));
   }
 
   /** Writes the schema as text, with one line for each type, field and enum constant. */

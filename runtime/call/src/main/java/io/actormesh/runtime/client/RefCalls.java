@@ -3,9 +3,12 @@ package io.actormesh.runtime.client;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ReplyKind;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
-import io.actormesh.runtime.grpc.StatusError;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeStats;
 import java.time.Duration;
@@ -59,7 +62,13 @@ final class RefCalls {
       operation = client.contract().operationOf(command);
     } catch (IllegalArgumentException e) {
       countUnsent(client, NO_OPERATION, FailureCode.UNKNOWN_OPERATION);
-      warn(service, e);
+      var failure =
+          MeshFailure.of(
+              FailureDetail.of(
+                  FailureCode.UNKNOWN_OPERATION, service, "", String.valueOf(e.getMessage())));
+      if (Shapes.referencesIn(message).noneMatch(ref -> tryFail(ref, false, failure))) {
+        warn(service, e);
+      }
       return;
     }
     ActorRef<Object> replyTo = null;
@@ -114,7 +123,7 @@ final class RefCalls {
   /** Sends a failure to a reply reference. Returns false if the reference cannot accept one. */
   private boolean tryFail(ActorRef<Object> replyTo, boolean status, Throwable failure) {
     if (status && failure instanceof Rejected rejected) {
-      replyTo.tell(StatusError.toReply(rejected.detail().message()));
+      replyTo.tell(DeclaredErrors.toReply(rejected));
     } else if (VirtualRef.isTemporary(replyTo)
         || environment.observation().contextOf().apply(replyTo).isPresent()) {
       replyTo.tell(new Status.Failure(failure));

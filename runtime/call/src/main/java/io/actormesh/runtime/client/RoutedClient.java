@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
@@ -14,7 +15,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.grpc.StatusError;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.replay.DeliveryScope;
 import java.time.Duration;
 import java.util.function.Function;
@@ -278,11 +279,9 @@ final class RoutedClient<C> implements ServiceClient<C> {
         outcome.reply() == null
             ? onlyPossibleReply(call, future, outcome.failure())
             : outcome.reply();
-    MeshFailure failure = reply == null ? outcome.failure() : null;
+    MeshFailure failure = reply == null ? decode(call, outcome.failure()) : null;
     StatusReply<?> error =
-        asStatus && failure instanceof Rejected
-            ? StatusError.toReply(failure.detail().message())
-            : null;
+        asStatus && failure instanceof Rejected ? DeclaredErrors.toReply(failure) : null;
     DeliveryCall delivery = call.delivery;
     if (delivery != null) {
       delivery
@@ -303,6 +302,13 @@ final class RoutedClient<C> implements ServiceClient<C> {
             future.completeExceptionally(failure);
           }
         });
+  }
+
+  /** Decodes a declared error, unless this node only passes it on to another cluster. */
+  private static @Nullable MeshFailure decode(Call<?> call, @Nullable MeshFailure failure) {
+    return failure instanceof Rejected rejected && !MeshCaller.isRemote(call.caller)
+        ? DeclaredErrors.decode(call.target.operation().errors(), rejected)
+        : failure;
   }
 
   /** Returns the lost reply of a delivery's call if its type has a single value, or else null. */

@@ -30,6 +30,7 @@ final class JsonSingleValue extends JacksonValue {
     this.object = object;
     this.acceptsObject =
         shape.rawType().isRecord()
+            && !shape.isWrapper()
             && mapping.creator().filter(creator -> isObject(creator.shape())).isEmpty();
   }
 

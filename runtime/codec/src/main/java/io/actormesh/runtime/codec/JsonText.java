@@ -27,6 +27,9 @@ public final class JsonText {
     if (!(shape instanceof CompositeShape composite)) {
       return simple(shape);
     }
+    if (composite.jsonForm().isPresent()) {
+      return Optional.empty();
+    }
     return ValueMapping.of(composite)
         .creator()
         .flatMap(
@@ -65,7 +68,7 @@ public final class JsonText {
       return formatter(maybe.value())
           .map(format -> after(value -> ((Optional<?>) value).orElse(null), format));
     }
-    if (shape instanceof CompositeShape composite) {
+    if (shape instanceof CompositeShape composite && composite.jsonForm().isEmpty()) {
       return ValueMapping.of(composite)
           .value()
           .filter(value -> simple(value.shape()).isPresent())

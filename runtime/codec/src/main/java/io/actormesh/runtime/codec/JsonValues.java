@@ -65,6 +65,9 @@ final class JsonValues {
 
   // A codec is cached before it is initialized, because its type can be recursive.
   private JacksonValue composite(CompositeShape shape) {
+    if (shape.jsonForm().isPresent()) {
+      return new JsonEmbedded(shape);
+    }
     JsonObject object = new JsonObject(ObjectMapping.of(shape));
     ValueMapping mapping = ValueMapping.of(shape);
     if (!mapping.annotated() && mapping.creator().isEmpty()) {

@@ -144,7 +144,10 @@ public final class LocalCopies {
 
     @Override
     public Object apply(Object value) {
-      return value.getClass() == shape.rawType() ? shape.restore(fields(value)) : value;
+      boolean expected =
+          value.getClass() == shape.rawType()
+              || (shape.isWrapper() && shape.rawType().isInstance(value));
+      return expected ? shape.restore(fields(value)) : value;
     }
 
     @Nullable Object[] fields(Object value) {

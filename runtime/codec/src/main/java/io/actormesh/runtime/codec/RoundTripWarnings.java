@@ -54,7 +54,8 @@ public final class RoundTripWarnings {
   private static Stream<CompositeShape> composites(Shape shape) {
     return Shapes.parts(shape).stream()
         .filter(CompositeShape.class::isInstance)
-        .map(CompositeShape.class::cast);
+        .map(CompositeShape.class::cast)
+        .filter(part -> !part.isWrapper());
   }
 
   private static Stream<Warning> backReferences(CompositeShape shape) {

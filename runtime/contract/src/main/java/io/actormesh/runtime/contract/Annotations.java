@@ -5,6 +5,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,5 +57,12 @@ final class Annotations {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Failed to read " + attribute + " of " + annotation, e);
     }
+  }
+
+  static List<Class<?>> jsonSubtypes(Class<?> type) {
+    return attribute(of(type), "com.fasterxml.jackson.annotation.JsonSubTypes", "value").stream()
+        .flatMap(all -> Stream.of((Annotation[]) all))
+        .<Class<?>>map(each -> (Class<?>) read(each, "value"))
+        .toList();
   }
 }

@@ -115,4 +115,9 @@ record ClassField(Field field, @Nullable Method getter, @Nullable Method setter)
   boolean isWritable() {
     return setter != null || (field.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL)) == 0;
   }
+
+  /** Returns the method that Lombok generates for {@code Builder.Default}. */
+  Optional<Method> lombokDefault() {
+    return Invoker.method(field.getDeclaringClass(), "$default$" + name());
+  }
 }

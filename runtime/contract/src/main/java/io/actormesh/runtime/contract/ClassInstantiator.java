@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ final class ClassInstantiator {
 
   private final int fieldCount;
   private final int[] argumentFields;
+  private final List<UnaryOperator<@Nullable Object>> adapters = new ArrayList<>();
   private final @Nullable KotlinArguments kotlin;
   private final MethodHandle creator; // (Object[] arguments) -> Object
   private final List<Assignment> assignments = new ArrayList<>();
@@ -47,6 +50,9 @@ final class ClassInstantiator {
         PlainClasses.isKotlin(found.executable().getDeclaringClass())
             ? new KotlinArguments(found, fields)
             : null;
+    for (int i = 0; i < argumentFields.length; i++) {
+      adapters.add(adapter(found.parameters().get(i).getType(), fields.get(argumentFields[i])));
+    }
     int arity = kotlin == null ? argumentFields.length : kotlin.count();
     this.creator =
         handleOf(kotlin == null ? found.executable() : kotlin.executable())
@@ -57,6 +63,22 @@ final class ClassInstantiator {
         assignments.add(assignmentOf(i, fields.get(i)));
       }
     }
+  }
+
+  /** Returns the function that converts the value of a field to the creator's argument. */
+  private static UnaryOperator<@Nullable Object> adapter(Class<?> parameter, ClassField field) {
+    Class<?> declared = field.field().getType();
+    if (declared == Optional.class && !parameter.isAssignableFrom(declared)) {
+      return value -> value == null ? null : ((Optional<?>) value).orElse(null);
+    }
+    if (parameter == Optional.class && !declared.isAssignableFrom(parameter)) {
+      return Optional::ofNullable;
+    }
+    Method initial = field.lombokDefault().orElse(null);
+    return value ->
+        initial != null && value == CompositeShape.INITIAL_VALUE
+            ? Invoker.call(initial, null)
+            : value;
   }
 
   private static MethodHandle handleOf(Executable executable) throws ReflectiveOperationException {
@@ -114,7 +136,7 @@ final class ClassInstantiator {
   private @Nullable Object[] arguments(@Nullable Object[] values) {
     @Nullable Object[] arguments = new @Nullable Object[argumentFields.length];
     for (int i = 0; i < arguments.length; i++) {
-      arguments[i] = values[argumentFields[i]];
+      arguments[i] = adapters.get(i).apply(values[argumentFields[i]]);
     }
     return arguments;
   }

@@ -7,6 +7,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ final class ClassLayout implements TypeLayout {
   private final boolean kotlinObject;
   private final List<ClassField> fields;
   private final Optional<Creator> creator;
+  private final Optional<JacksonBuilder> builder;
 
   ClassLayout(Class<?> type) {
     this.type = type;
@@ -32,6 +34,7 @@ final class ClassLayout implements TypeLayout {
     // The receiver has its own instance of an object, including the fields that it inherits.
     this.fields = kotlinObject ? List.of() : ClassField.allOf(type);
     this.creator = Creator.find(type, fields);
+    this.builder = creator.isEmpty() ? JacksonBuilder.find(type, fields) : Optional.empty();
   }
 
   @Override
@@ -46,9 +49,9 @@ final class ClassLayout implements TypeLayout {
     annotations.addAll(Annotations.of(parameter));
     Optional<KotlinVariable> kotlin =
         creator.flatMap(found -> found.kotlinVariableOf(index, field));
+    boolean assigned = parameter == null && builder.isEmpty();
     boolean nullable =
-        parameter == null
-            || kotlin.map(KotlinVariable::nullable).orElse(field.field().getType() == type);
+        assigned || kotlin.map(KotlinVariable::nullable).orElse(field.field().getType() == type);
     boolean hasDefault =
         parameter == null
             ? kotlin.isPresent()
@@ -58,11 +61,19 @@ final class ClassLayout implements TypeLayout {
         new Declaration(
             annotations,
             field.isReadable(),
-            parameter != null || field.isWritable(),
-            parameter == null,
-            hasDefault,
+            !assigned || field.isWritable(),
+            assigned,
+            hasDefault || field.lombokDefault().isPresent(),
             kotlin.filter(KotlinVariable::nonNull).isPresent());
-    return new Property(field.name(), field.field().getGenericType(), declaration, nullable);
+    // If the creator takes a subtype, only values of that subtype can be restored.
+    Class<?> declared = field.field().getType();
+    Type carried =
+        parameter != null
+                && parameter.getType() != declared
+                && declared.isAssignableFrom(parameter.getType())
+            ? parameter.getParameterizedType()
+            : field.field().getGenericType();
+    return new Property(field.name(), carried, declaration, nullable);
   }
 
   @Override
@@ -84,14 +95,14 @@ final class ClassLayout implements TypeLayout {
                 location + "." + field,
                 "the field hides a field of a superclass",
                 "rename or remove one of them"));
-    if (creator.isEmpty()) {
+    boolean creatable = creator.isPresent() || builder.isPresent();
+    if (!creatable) {
       findings.add(
           location,
           name
               + " has no constructor whose parameters can be matched to its fields "
               + names.stream().sorted().toList(),
-          "name each parameter after its field and compile with -parameters, or"
-              + " annotate the parameters with @JsonProperty(\"field\")");
+          constructorAdvice() + "; or " + UnsupportedType.conversionAdvice(type));
     }
     // The wrapped value of a type such as kotlin.time.Duration is an implementation detail.
     for (ClassField field : fields) {
@@ -105,7 +116,32 @@ final class ClassLayout implements TypeLayout {
                       "unsupported type " + valueClass.getName(),
                       "use a Java type, such as java.time.Duration or Long"));
     }
-    return creator.isPresent() && hidden.isEmpty();
+    return creatable && hidden.isEmpty();
+  }
+
+  private String constructorAdvice() {
+    List<Parameter> parameters =
+        Stream.of(type.getDeclaredConstructors())
+            .flatMap(each -> Stream.of(each.getParameters()))
+            .toList();
+    if (!parameters.stream().allMatch(Parameter::isNamePresent)) {
+      return "if the class is yours, name each parameter after its field and compile with"
+          + " -parameters, or annotate the parameters with @JsonProperty(\"field\")";
+    }
+    return "add a constructor without parameters, or give these parameters the name and type of a"
+        + " field: "
+        + parameters.stream()
+            .filter(
+                each ->
+                    fields.stream()
+                        .noneMatch(
+                            field ->
+                                field.name().equals(each.getName())
+                                    && each.getType().isAssignableFrom(field.field().getType())))
+            .map(each -> each.getType().getSimpleName() + " " + each.getName())
+            .distinct()
+            .sorted()
+            .toList();
   }
 
   @Override
@@ -115,7 +151,9 @@ final class ClassLayout implements TypeLayout {
       singleton.get().setAccessible(true);
       return MethodHandles.lookup().unreflectGetter(singleton.get());
     }
-    return new ClassInstantiator(creator.orElseThrow(), fields).asHandle();
+    return builder.isPresent()
+        ? builder.get().asHandle()
+        : new ClassInstantiator(creator.orElseThrow(), fields).asHandle();
   }
 
   /**
@@ -144,7 +182,7 @@ final class ClassLayout implements TypeLayout {
   public Optional<MethodHandle> restorer(MethodHandle create) throws ReflectiveOperationException {
     return type.isRecord() || fields.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ClassRestorer(type, create, fields).asHandle());
+        : Optional.of(new ClassRestorer(type, create, fields, properties()).asHandle());
   }
 
   @Override

@@ -27,9 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class ClassRestorer {
   private final MethodHandle creator; // (Object[] values) -> Object
   private final Field[] fields;
+  private final Class<?>[] types;
   private final @Nullable Constructor<?> withoutArguments;
 
-  ClassRestorer(Class<?> type, MethodHandle creator, List<ClassField> declared) {
+  ClassRestorer(
+      Class<?> type, MethodHandle creator, List<ClassField> declared, List<Property> properties) {
+    this.types =
+        properties.stream().map(each -> TypeResolver.rawOf(each.type())).toArray(Class<?>[]::new);
     this.creator = creator.asSpreader(Object[].class, declared.size());
     this.fields = declared.stream().map(ClassField::field).toArray(Field[]::new);
     Stream.of(fields).forEach(field -> field.setAccessible(true));
@@ -50,7 +54,12 @@ final class ClassRestorer {
   Object restore(@Nullable Object[] values) throws Throwable {
     @Nullable Object[] arguments = new @Nullable Object[values.length];
     for (int i = 0; i < values.length; i++) {
-      arguments[i] = values[i] instanceof Missing missing ? missing.value() : copyOf(values[i]);
+      // A converted collection must keep its class.
+      boolean plain = Containers.kindOf(types[i]).isPresent();
+      arguments[i] =
+          values[i] instanceof Missing missing
+              ? missing.value()
+              : plain ? copyOf(values[i]) : values[i];
     }
     Object instance = create(values, arguments);
     for (int i = 0; i < values.length; i++) {

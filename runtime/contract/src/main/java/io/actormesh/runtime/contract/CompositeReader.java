@@ -48,14 +48,21 @@ final class CompositeReader {
     Map<TypeVariable<?>, ResolvedType> variables = resolver.variablesOf(type, location);
     List<Property> properties = layout.properties();
     List<Component> components = new ArrayList<>();
+    List<ComponentAdapter> adapters = new ArrayList<>();
     for (int i = 0; i < properties.size(); i++) {
       Property property = properties.get(i);
       // Skip every Source. If there is more than one, StreamReader reports the error.
       boolean isStream =
           supplied.argument() != SuppliedComponents.NONE && StreamTypes.isSource(property.type());
       if (!supplied.contains(i) && !isStream) {
-        readComponent(property, i, variables, location + "." + property.name())
-            .ifPresent(components::add);
+        Optional<ComponentAdapter> adapter =
+            shapes
+                .readComponent(property.type(), variables, location + "." + property.name())
+                .map(ComponentAdapter::of);
+        if (adapter.isPresent()) {
+          adapters.add(adapter.get());
+          components.add(component(property, i, adapter.get().form()));
+        }
       }
     }
     checkTags(components, location);
@@ -63,30 +70,20 @@ final class CompositeReader {
         components.stream()
             .map(component -> properties.get(component.index()).declaration())
             .toList();
-    shape.complete(components, declarations, access(type.raw(), layout, supplied, location));
+    shape.complete(
+        components, declarations, adapters, access(type.raw(), layout, supplied, location));
   }
 
-  private Optional<Component> readComponent(
-      Property property, int index, Map<TypeVariable<?>, ResolvedType> variables, String location) {
-    return shapes
-        .readComponent(property.type(), variables, location)
-        .map(
-            shape ->
-                new Component(
-                    property.name(),
-                    property.type(),
-                    shape,
-                    isRequired(property, shape),
-                    WireNames.tag(property.name()),
-                    index));
+  private static Component component(Property property, int index, Shape shape) {
+    boolean required = !hasEmptyValue(shape) && !property.isOptional();
+    return new Component(
+        property.name(), property.type(), shape, required, WireNames.tag(property.name()), index);
   }
 
-  private static boolean isRequired(Property property, Shape shape) {
-    boolean hasEmptyValue =
-        shape instanceof Shape.Maybe
-            || shape instanceof Shape.Items
-            || shape instanceof Shape.Entries;
-    return !hasEmptyValue && !property.isOptional();
+  static boolean hasEmptyValue(Shape shape) {
+    return shape instanceof Shape.Maybe
+        || shape instanceof Shape.Items
+        || shape instanceof Shape.Entries;
   }
 
   private void checkTags(List<Component> components, String location) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,12 @@ public final class CompositeShape implements Shape {
   private List<Component> components = List.of();
   private @Nullable RecordAccess access;
 
+  /** The adapter of each component, or null if no component is converted. */
+  private ComponentAdapter @Nullable [] adapters;
+
+  private boolean wrapper;
+  private @Nullable JsonForm jsonForm;
+
   /**
    * A component of a record. The reply reference and the streamed argument of a message are not
    * represented as components.
@@ -64,10 +71,81 @@ public final class CompositeShape implements Shape {
   void complete(
       List<Component> recordComponents,
       List<Declaration> componentDeclarations,
+      List<ComponentAdapter> componentAdapters,
       @Nullable RecordAccess recordAccess) {
+    if (componentAdapters.stream().anyMatch(ComponentAdapter::converts)) {
+      adapters = componentAdapters.toArray(ComponentAdapter[]::new);
+    }
     declarations = List.copyOf(componentDeclarations);
     components = List.copyOf(recordComponents);
     access = recordAccess;
+  }
+
+  /** Returns the shape of a converted value, whose only component is the carried form. */
+  static CompositeShape wrap(ResolvedType type, ComponentAdapter adapter, @Nullable JsonForm json) {
+    CompositeShape shape = new CompositeShape(type);
+    shape.wrapper = true;
+    shape.jsonForm = json;
+    Shape form = adapter.form();
+    shape.complete(
+        List.of(
+            new Component(
+                "value",
+                form.rawType(),
+                form,
+                !CompositeReader.hasEmptyValue(form),
+                WireNames.tag("value"),
+                0)),
+        List.of(new Declaration(List.of(), true, true, false)),
+        List.of(adapter),
+        RecordAccess.identity());
+    return shape;
+  }
+
+  /**
+   * Returns whether this is a converted value, whose class must not be inspected. It occurs where
+   * no enclosing component can convert it, or if it has its own {@link #jsonForm}.
+   */
+  public boolean isWrapper() {
+    return wrapper;
+  }
+
+  public Optional<JsonForm> jsonForm() {
+    return Optional.ofNullable(jsonForm);
+  }
+
+  ComponentAdapter wrapped() {
+    return requireNonNull(adapters)[0];
+  }
+
+  /** Returns whether the shape of a component describes its carried form, not its declared type. */
+  public boolean isConverted(int component) {
+    return adapters != null && adapters[component].converts();
+  }
+
+  /** Converts a value of a component's declared type to the component's shape. */
+  public @Nullable Object toForm(int component, @Nullable Object value) {
+    return adapters == null || value == null ? value : adapters[component].to().apply(value);
+  }
+
+  private @Nullable Object[] fromForms(@Nullable Object[] values) {
+    if (adapters == null) {
+      return values;
+    }
+    if (wrapper && values[0] == null) {
+      throw new IllegalArgumentException("the value is missing");
+    }
+    @Nullable Object[] declared = new Object[values.length];
+    for (int i = 0; i < declared.length; i++) {
+      try {
+        declared[i] = adapters[i].argument(values[i]);
+      } catch (RuntimeException e) {
+        throw wrapper
+            ? e
+            : new IllegalArgumentException(components.get(i).name() + ": " + e.getMessage(), e);
+      }
+    }
+    return declared;
   }
 
   @Override
@@ -127,20 +205,20 @@ public final class CompositeShape implements Shape {
 
   /** Returns whether the type is neither a record nor an enum. */
   public boolean isPlainClass() {
-    return plainClass;
+    return plainClass && !wrapper;
   }
 
   Object restore(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object argument) {
-    return requireNonNull(access).restore(values, replyTo, argument);
+    return requireNonNull(access).restore(fromForms(values), replyTo, argument);
   }
 
   /** Returns the value of the component at the given position in {@link #components()}. */
   public @Nullable Object value(Object record, int component) {
-    return requireNonNull(access).value(record, component);
+    return toForm(component, requireNonNull(access).value(record, component));
   }
 
   Object create(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object argument) {
-    return requireNonNull(access).create(values, replyTo, argument);
+    return requireNonNull(access).create(fromForms(values), replyTo, argument);
   }
 
   Object withReplyTo(Object message, Object replyTo) {

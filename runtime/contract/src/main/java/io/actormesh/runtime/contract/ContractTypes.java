@@ -9,6 +9,11 @@ import java.util.Set;
  * @param internal messages of the protocol that are not operations
  * @param excludedFromReferences messages that the mesh does not serialize when they are sent to an
  *     {@code ActorRef}
+ * @param errors the exceptions that error replies keep
  */
 record ContractTypes(
-    Set<Class<?>> included, Set<Class<?>> internal, Set<Class<?>> excludedFromReferences) {}
+    Set<Class<?>> included,
+    Set<Class<?>> internal,
+    Set<Class<?>> excludedFromReferences,
+    Set<Class<?>> errors,
+    Conversions conversions) {}

@@ -35,6 +35,10 @@ record Creator(
    * correspond to fields are considered.
    */
   static Optional<Creator> find(Class<?> type, List<ClassField> fields) {
+    return find(type, fields, false).or(() -> find(type, fields, true));
+  }
+
+  private static Optional<Creator> find(Class<?> type, List<ClassField> fields, boolean lenient) {
     List<Executable> constructors = List.<Executable>of(type.getDeclaredConstructors());
     Stream<Method> factories =
         Stream.of(type.getDeclaredMethods())
@@ -49,7 +53,7 @@ record Creator(
     return (annotated.isEmpty() ? constructors : annotated)
         .stream()
             .filter(Creator::isDeclared)
-            .flatMap(executable -> match(executable, fields).stream())
+            .flatMap(executable -> match(executable, fields, lenient).stream())
             // Reflection returns the constructors in no fixed order, so the signature breaks ties.
             .max(
                 Comparator.<Creator>comparingInt(creator -> creator.fields.size())
@@ -87,7 +91,8 @@ record Creator(
                 method -> Annotations.contain(Annotations.of(method), Annotations.JSON_VALUE));
   }
 
-  private static Optional<Creator> match(Executable executable, List<ClassField> fields) {
+  private static Optional<Creator> match(
+      Executable executable, List<ClassField> fields, boolean lenient) {
     List<Parameter> parameters =
         Stream.of(executable.getParameters())
             .skip(takesEnclosingInstance(executable) ? 1 : 0)
@@ -95,7 +100,7 @@ record Creator(
             .toList();
     List<KotlinVariable> declared = KotlinClass.parametersOf(executable);
     List<KotlinVariable> kotlin = declared.size() == parameters.size() ? declared : List.of();
-    return new ParameterMatcher(executable, parameters, kotlin, fields)
+    return new ParameterMatcher(executable, parameters, kotlin, fields, lenient)
         .match()
         .map(indexes -> new Creator(executable, parameters, kotlin, indexes));
   }

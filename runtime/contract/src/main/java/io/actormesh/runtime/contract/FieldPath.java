@@ -1,6 +1,11 @@
 package io.actormesh.runtime.contract;
 
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +21,11 @@ public final class FieldPath {
   private final CompositeShape[] records;
   private final int[] components;
 
-  private FieldPath(CompositeShape[] records, int[] components) {
+  /** The getters that continue the path inside a Protocol Buffers message. */
+  private final Method[] getters;
+
+  private FieldPath(CompositeShape[] records, int[] components, Method... getters) {
+    this.getters = getters;
     this.records = records;
     this.components = components;
   }
@@ -31,6 +40,11 @@ public final class FieldPath {
     int[] components = new int[names.length];
     Shape current = message;
     for (int i = 0; i < names.length; i++) {
+      if (Conversions.isProtobufMessage(current.rawType())) {
+        int length = i;
+        return protobufGetters(current.rawType(), List.of(names).subList(i, names.length))
+            .map(getters -> new FieldPath(Arrays.copyOf(records, length), components, getters));
+      }
       int index = current instanceof CompositeShape record ? indexOf(record, names[i]) : -1;
       if (index < 0) {
         return Optional.empty();
@@ -53,7 +67,31 @@ public final class FieldPath {
         current = optional.orElse(null);
       }
     }
+    for (int i = 0; i < getters.length && current != null; i++) {
+      current = Invoker.call(getters[i], current);
+    }
     return current;
+  }
+
+  /** Resolves field names in either spelling, such as {@code user_id} or {@code userId}. */
+  private static Optional<Method[]> protobufGetters(Class<?> message, List<String> names) {
+    List<Method> found = new ArrayList<>();
+    Class<?> type = message;
+    for (String name : names) {
+      Optional<Method> getter =
+          Stream.of(type.getDeclaredMethods())
+              .filter(
+                  each ->
+                      each.getParameterCount() == 0
+                          && each.getName().equalsIgnoreCase("get" + name.replace("_", "")))
+              .findFirst();
+      if (getter.isEmpty()) {
+        return Optional.empty();
+      }
+      found.add(getter.get());
+      type = getter.get().getReturnType();
+    }
+    return Scalars.isMapKey(type) ? Optional.of(found.toArray(Method[]::new)) : Optional.empty();
   }
 
   private static int indexOf(CompositeShape record, String name) {

@@ -57,12 +57,18 @@ final class InnerClasses {
   }
 
   private static Object uninitialized(Class<?> type) throws ReflectiveOperationException {
+    return bypassingConstructor(type, Object.class.getConstructor()).newInstance();
+  }
+
+  /** Returns a constructor of a class that runs only the given constructor of a superclass. */
+  static Constructor<?> bypassingConstructor(Class<?> type, Constructor<?> inherited)
+      throws ReflectiveOperationException {
     Class<?> factoryType = Class.forName("sun.reflect.ReflectionFactory");
     Object factory = factoryType.getMethod("getReflectionFactory").invoke(null);
     Object constructor =
         factoryType
             .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-            .invoke(factory, type, Object.class.getConstructor());
-    return ((Constructor<?>) constructor).newInstance();
+            .invoke(factory, type, inherited);
+    return (Constructor<?>) constructor;
   }
 }

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Priority;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -37,6 +38,7 @@ public final class Operation<C> {
   private final String schema;
   private final boolean usesReferences;
   private boolean usedAsReply;
+  private Map<String, CompositeShape> errors = Map.of();
 
   /** The reply of an operation: none, a single value or a stream of elements. */
   record Reply(
@@ -199,6 +201,21 @@ public final class Operation<C> {
   @ApiStatus.Internal
   public boolean hasDefaultRoute() {
     return !internal() && !usesReferences && !usedAsReply;
+  }
+
+  /** Sets the error types of the contract. Called before the contract is published. */
+  void declareErrors(Map<String, CompositeShape> byName) {
+    errors = byName;
+  }
+
+  /**
+   * Returns the shapes of the declared error types by their wire names.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Map<String, CompositeShape> errors() {
+    return errors;
   }
 
   /**

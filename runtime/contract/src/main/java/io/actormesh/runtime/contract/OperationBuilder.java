@@ -143,7 +143,9 @@ public final class OperationBuilder {
           "the operation is declared with both oneWay() and replyTo(\"" + replyField + "\")",
           "remove one of them");
     }
-    String effectiveName = name == null ? WireNames.kebab(messageType.getSimpleName()) : name;
+    // The class of a Scala object ends with a dollar sign.
+    String effectiveName =
+        name == null ? WireNames.kebab(messageType.getSimpleName().replaceFirst("\\$$", "")) : name;
     if (!WireNames.isValid(effectiveName)) {
       findings.add(
           messageType.getSimpleName(),

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.contract;
 
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +28,18 @@ final class ParameterMatcher {
   private final List<KotlinVariable> kotlin;
   private final List<ClassField> fields;
 
+  /**
+   * Whether a named parameter may be a subtype of its field, or differ by boxing or an Optional.
+   */
+  private final boolean lenient;
+
   ParameterMatcher(
       Executable executable,
       List<Parameter> parameters,
       List<KotlinVariable> kotlin,
-      List<ClassField> fields) {
+      List<ClassField> fields,
+      boolean lenient) {
+    this.lenient = lenient;
     this.kotlin = kotlin;
     this.executable = executable;
     this.parameters = parameters;
@@ -55,7 +64,9 @@ final class ParameterMatcher {
   private int byName(int position) {
     Parameter parameter = parameters.get(position);
     for (String name : namesOf(position)) {
-      int found = onlyField(i -> accepts(parameter, i) && hasName(fields.get(i), name));
+      int found =
+          onlyField(
+              i -> (accepts(parameter, i) || adapts(parameter, i)) && hasName(fields.get(i), name));
       if (found >= 0) {
         return found;
       }
@@ -79,6 +90,21 @@ final class ParameterMatcher {
 
   private boolean accepts(Parameter parameter, int field) {
     return parameter.getType().isAssignableFrom(fields.get(field).field().getType());
+  }
+
+  private boolean adapts(Parameter parameter, int index) {
+    var field = fields.get(index).field();
+    return lenient
+        && (field.getType().isAssignableFrom(parameter.getType())
+            || content(parameter.getParameterizedType()) == content(field.getGenericType()));
+  }
+
+  private static Class<?> content(Type type) {
+    Type inner =
+        type instanceof ParameterizedType generic && generic.getRawType() == Optional.class
+            ? generic.getActualTypeArguments()[0]
+            : type;
+    return MethodType.methodType(TypeResolver.rawOf(inner)).wrap().returnType();
   }
 
   private boolean hasSameArguments(Parameter parameter, int field) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.contract;
 
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,15 +26,16 @@ final class ProtocolReader<C> {
       Class<C> protocol,
       Map<Class<?>, OperationBuilder> settings,
       ContractTypes types,
+      boolean annotatedSubtypes,
       ContractFindings findings) {
     this.protocol = protocol;
     this.settings = settings;
     this.types = types;
     this.findings = findings;
-    this.subtypes = new Subtypes(List.of(protocol), types.included());
+    this.subtypes = new Subtypes(List.of(protocol), types.included(), annotatedSubtypes);
     this.shapes = new ShapeReader(service, subtypes, types, findings);
     this.streams = new StreamReader(shapes, findings);
-    this.replies = new ReplyReader(shapes, streams, findings);
+    this.replies = new ReplyReader(this::readReply, streams, findings);
   }
 
   List<Operation<C>> read() {
@@ -52,6 +54,8 @@ final class ProtocolReader<C> {
           .withAlternative(internalAdvice(message), () -> readOperation(message))
           .ifPresent(operations::add);
     }
+    Map<String, CompositeShape> errors = readErrors();
+    operations.forEach(operation -> operation.declareErrors(errors));
     shapes.checkRecursion();
     checkNames(operations);
     checkListedTypes();
@@ -100,6 +104,48 @@ final class ProtocolReader<C> {
             replySpec -> new Operation<>(message, shape, replySpec, argument, operationSettings));
     operation.ifPresent(each -> DeduplicationRules.check(each, findings));
     return operation;
+  }
+
+  /**
+   * Reads a reply type. If it is an actor's protocol, its private messages can contain any type.
+   */
+  private Optional<Shape> readReply(Type type, String location) {
+    if (type instanceof Class<?> raw
+        && raw.getTypeParameters().length == 0
+        && shapes.isUnion(raw)) {
+      List<Class<?>> visible = subtypes.messagesOf(raw, types.internal());
+      List<Class<?>> members = new ArrayList<>(subtypes.of(raw));
+      if (!visible.isEmpty()
+          && members.removeIf(member -> !visible.contains(member) && !canCarry(member))) {
+        return Optional.of(shapes.readUnionOf(raw, members, location));
+      }
+    }
+    return shapes.readReply(type, location);
+  }
+
+  private boolean canCarry(Class<?> type) {
+    ContractFindings problems = new ContractFindings();
+    var unused = new ShapeReader("", subtypes, types, problems).readReply(type, "");
+    return problems.isEmpty();
+  }
+
+  private Map<String, CompositeShape> readErrors() {
+    Map<String, CompositeShape> errors = new HashMap<>();
+    for (Class<?> type :
+        types.errors().stream().flatMap(each -> subtypes.of(each).stream()).distinct().toList()) {
+      CompositeShape shape =
+          shapes.readMessage(type, new ErrorLayout(type), SuppliedComponents.EMPTY);
+      if (errors.put(WireNames.kebab(type.getSimpleName()), shape) != null) {
+        findings.add(type.getName(), "another error type has the same name", "rename one of them");
+      }
+      if (Shapes.hasReference(shape)) {
+        findings.add(
+            type.getName(),
+            "an error type cannot contain an ActorRef",
+            "declare the field transient");
+      }
+    }
+    return Map.copyOf(errors);
   }
 
   private boolean checkDeclaration(Class<?> message) {

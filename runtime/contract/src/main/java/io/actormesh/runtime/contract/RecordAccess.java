@@ -76,6 +76,15 @@ final class RecordAccess {
         supplied);
   }
 
+  /** Returns the access to a value that is its own only component. */
+  static RecordAccess identity() {
+    MethodHandle same = MethodHandles.identity(Object.class);
+    MethodHandle creator = spread(same, SuppliedComponents.EMPTY);
+    List<MethodHandle> getters = List.of(same);
+    return new RecordAccess(
+        creator, creator, getters, new RecordCopyHandles(same, getters), SuppliedComponents.EMPTY);
+  }
+
   /**
    * Creates an instance. A null reply reference is replaced by a placeholder if the constructor
    * does not accept null.

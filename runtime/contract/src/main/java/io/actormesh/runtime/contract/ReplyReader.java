@@ -4,15 +4,19 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.apache.pekko.pattern.StatusReply;
 
 /** A reader that finds the reply reference of a message and determines the reply type. */
 final class ReplyReader {
-  private final ShapeReader shapes;
+  private final BiFunction<Type, String, Optional<Shape>> shapes;
   private final StreamReader streams;
   private final ContractFindings findings;
 
-  ReplyReader(ShapeReader shapes, StreamReader streams, ContractFindings findings) {
+  ReplyReader(
+      BiFunction<Type, String, Optional<Shape>> shapes,
+      StreamReader streams,
+      ContractFindings findings) {
     this.shapes = shapes;
     this.streams = streams;
     this.findings = findings;
@@ -58,7 +62,8 @@ final class ReplyReader {
     }
     Property component = properties.get(index);
     String location = message.getSimpleName() + "." + component.name();
-    Optional<Type> replyType = firstTypeArgument(component.type(), location);
+    Optional<Type> replyType =
+        firstTypeArgument(InheritedTypes.in(message, component.type()), location);
     if (replyType.isPresent() && TypeResolver.rawOf(replyType.get()) == StatusReply.class) {
       return firstTypeArgument(replyType.get(), location)
           .flatMap(type -> reply(ReplyKind.STATUS, type, location));
@@ -72,9 +77,7 @@ final class ReplyReader {
           .readElementShape(type, location)
           .map(element -> new Operation.Reply(kind, type, null, element));
     }
-    return shapes
-        .readReply(type, location)
-        .map(shape -> new Operation.Reply(kind, type, shape, null));
+    return shapes.apply(type, location).map(shape -> new Operation.Reply(kind, type, shape, null));
   }
 
   private Optional<Type> firstTypeArgument(Type generic, String location) {

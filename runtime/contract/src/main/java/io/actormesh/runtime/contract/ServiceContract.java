@@ -3,6 +3,7 @@ package io.actormesh.runtime.contract;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,6 +14,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name and protocol of a service. A contract is derived from an ordinary Pekko Typed protocol:
@@ -35,7 +38,9 @@ import java.util.stream.Collectors;
  * arrays (note that records compare arrays by identity), {@code Optional}, {@code List}, {@code
  * Set}, {@code Map} (keyed by string, enum, number or UUID), {@code ActorRef}, records and plain
  * classes of supported types, including generic ones, and interfaces or abstract classes that they
- * implement. A record may contain itself through an {@code Optional} or a collection.
+ * implement. A record may contain itself through an {@code Optional} or a collection. Common JDK
+ * types and Protocol Buffers messages are converted; see {@link Builder#converting} for other
+ * types.
  *
  * <p>By default, an operation is named after its message type in kebab case; for example, {@code
  * ReserveStock} becomes {@code reserve-stock}. Fields may be added or removed during a rolling
@@ -53,8 +58,17 @@ public final class ServiceContract<C> {
   private final Map<String, Operation<C>> byName;
   private final OperationTable<C> byMessage;
   private final String schema;
+  private final List<TypeConversion> conversions;
+  private final @Nullable Object protoService;
 
-  private ServiceContract(String name, Class<C> protocol, List<Operation<C>> operations) {
+  private ServiceContract(
+      String name,
+      Class<C> protocol,
+      List<Operation<C>> operations,
+      List<TypeConversion> conversions,
+      @Nullable Object protoService) {
+    this.conversions = conversions;
+    this.protoService = protoService;
     this.name = name;
     this.protocol = protocol;
     this.operations = List.copyOf(operations);
@@ -121,6 +135,36 @@ public final class ServiceContract<C> {
     return schema;
   }
 
+  /**
+   * Returns the registered conversions, which also apply to the service's stored types.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<TypeConversion> conversions() {
+    return conversions;
+  }
+
+  /**
+   * Returns the descriptor of the gRPC service that this contract implements.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Optional<Object> protoService() {
+    return Optional.ofNullable(protoService);
+  }
+
+  /**
+   * Returns a copy that implements a gRPC service.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServiceContract<C> withProtoService(Object descriptor) {
+    return new ServiceContract<>(name, protocol, operations, conversions, descriptor);
+  }
+
   @Override
   public String toString() {
     return name + operations;
@@ -138,6 +182,8 @@ public final class ServiceContract<C> {
     private final Set<Class<?>> internal = new HashSet<>();
     private final Set<Class<?>> included = new LinkedHashSet<>();
     private final Set<Class<?>> excludedFromReferences = new LinkedHashSet<>();
+    private final Set<Class<?>> errors = new LinkedHashSet<>();
+    private final List<TypeConversion> conversions = new ArrayList<>();
 
     private Builder(String name, Class<C> protocol) {
       this.name = requireNonNull(name);
@@ -190,12 +236,49 @@ public final class ServiceContract<C> {
     }
 
     /**
+     * Registers conversions for the types in the service's messages, replies, stored data and
+     * views.
+     *
+     * @throws IllegalArgumentException if a type already has a conversion
+     */
+    @CanIgnoreReturnValue
+    public Builder<C> converting(TypeConversion... added) {
+      for (TypeConversion conversion : added) {
+        if (conversions.stream().anyMatch(other -> other.type == conversion.type)) {
+          throw new IllegalArgumentException(
+              conversion.type.getName() + " has two conversions. Remove one of them");
+        }
+        conversions.add(conversion);
+      }
+      return this;
+    }
+
+    /**
+     * Declares exceptions that keep their class, message and fields in a {@code StatusReply.error}.
+     * Their subclasses are found as for {@link #including}. If the call fails with {@code
+     * Rejected}, the exception is its cause. Of any other exception, callers receive only the
+     * message.
+     */
+    @CanIgnoreReturnValue
+    @SafeVarargs
+    public final Builder<C> errors(Class<? extends Throwable>... types) {
+      for (Class<? extends Throwable> type : types) {
+        errors.add(type);
+      }
+      return this;
+    }
+
+    /**
      * Reads and validates the protocol, and returns the contract.
      *
      * @throws ContractException if the name, protocol or settings are invalid; the exception lists
      *     every problem
      */
     public ServiceContract<C> build() {
+      return Subtypes.preferAnnotated(this::read);
+    }
+
+    private ServiceContract<C> read(boolean annotatedSubtypes) {
       ContractFindings findings = new ContractFindings();
       if (!WireNames.isValid(name)) {
         findings.add(
@@ -208,11 +291,17 @@ public final class ServiceContract<C> {
                   name,
                   protocol,
                   settings,
-                  new ContractTypes(included, internal, excludedFromReferences),
+                  new ContractTypes(
+                      included,
+                      internal,
+                      excludedFromReferences,
+                      errors,
+                      new Conversions(conversions, true)),
+                  annotatedSubtypes,
                   findings)
               .read();
       findings.throwIfAny(name);
-      return new ServiceContract<>(name, protocol, operations);
+      return new ServiceContract<>(name, protocol, operations, List.copyOf(conversions), null);
     }
   }
 }

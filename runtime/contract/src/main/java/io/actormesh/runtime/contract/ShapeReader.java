@@ -21,28 +21,32 @@ final class ShapeReader {
   private final Map<ResolvedType, CompositeShape> composites = new LinkedHashMap<>();
   private final CompositeReader compositeReader;
   private final Subtypes subtypes;
+  private final ConversionReader converted;
   private final Optional<ReferenceReader> references;
 
   /** Creates a reader for stored types, which cannot contain actor references. */
-  ShapeReader(Subtypes subtypes, ContractFindings findings) {
-    this(subtypes, findings, self -> Optional.empty());
+  ShapeReader(Subtypes subtypes, Conversions conversions, ContractFindings findings) {
+    this(subtypes, conversions, findings, self -> Optional.empty());
   }
 
   /** Creates a reader for the messages of a service. */
   ShapeReader(String service, Subtypes subtypes, ContractTypes types, ContractFindings findings) {
     this(
         subtypes,
+        types.conversions(),
         findings,
         self -> Optional.of(new ReferenceReader(service, self, subtypes, types, findings)));
   }
 
   private ShapeReader(
       Subtypes subtypes,
+      Conversions conversions,
       ContractFindings findings,
       Function<ShapeReader, Optional<ReferenceReader>> references) {
     this.findings = findings;
     this.subtypes = subtypes;
-    this.resolver = new TypeResolver(findings);
+    this.resolver = new TypeResolver(conversions, findings);
+    this.converted = new ConversionReader(this, conversions, findings);
     this.compositeReader = new CompositeReader(this, resolver, findings);
     this.references = references.apply(this);
   }
@@ -64,7 +68,11 @@ final class ShapeReader {
     if (type.raw() == NotUsed.class) {
       return Optional.of(new Shape.Nothing(NotUsed.class, NotUsed.getInstance()));
     }
-    return read(type, location);
+    return readRoot(type, location);
+  }
+
+  private Optional<Shape> readRoot(ResolvedType type, String location) {
+    return read(type, location).map(shape -> converted.asRoot(type, shape));
   }
 
   /**
@@ -73,7 +81,7 @@ final class ShapeReader {
   Optional<Shape> read(Type type, Map<TypeVariable<?>, ResolvedType> variables, String location) {
     return resolver
         .resolve(type, variables, location)
-        .flatMap(resolved -> read(resolved, location));
+        .flatMap(resolved -> readRoot(resolved, location));
   }
 
   /**
@@ -99,6 +107,14 @@ final class ShapeReader {
     return shape;
   }
 
+  /** Reads a reply type that has only some of its subtypes as members. */
+  Shape readUnionOf(Class<?> raw, List<Class<?>> members, String location) {
+    ResolvedType type = new ResolvedType(raw, List.of());
+    UnionShape shape = new UnionShape(type);
+    new UnionReader(this, findings).complete(shape, type, members, location);
+    return shape;
+  }
+
   /** Returns whether an {@code ActorRef} in the types read so far accepts messages of the type. */
   boolean isSentToReference(Class<?> type) {
     return references.filter(reader -> reader.accepts(type)).isPresent();
@@ -111,6 +127,7 @@ final class ShapeReader {
   void checkRecursion() {
     List<Shape> all = new ArrayList<>(unions.values());
     all.addAll(composites.values());
+    all.addAll(converted.wrappers());
     NestingDepth depths = new NestingDepth(all);
     for (Shape shape : all) {
       if (!depths.isFinite(shape)) {
@@ -126,6 +143,9 @@ final class ShapeReader {
 
   Optional<Shape> read(ResolvedType type, String location) {
     Class<?> raw = type.raw();
+    if (converted.converts(raw)) {
+      return converted.read(type, location);
+    }
     Optional<Shape> scalar = Scalars.shapeOf(raw);
     if (scalar.isPresent()) {
       return scalar;
@@ -177,8 +197,9 @@ final class ShapeReader {
 
   private Optional<Shape> readMap(ResolvedType type, String location) {
     ResolvedType key = type.arguments().get(0);
-    Optional<Shape> value = read(type.arguments().get(1), location + "{}");
-    if (!Scalars.isMapKey(key.raw())) {
+    Optional<Shape> value = converted.readMapValue(type.arguments().get(1), location + "{}");
+    Optional<Shape> keys = converted.readKey(key, location);
+    if (keys.isEmpty()) {
       findings.add(
           location,
           "unsupported map key type " + key,
@@ -188,12 +209,13 @@ final class ShapeReader {
                       + " date or a UUID; or use a List of records"));
       return Optional.empty();
     }
-    return read(key, location).flatMap(k -> value.map(v -> new Shape.Entries(k, v)));
+    return keys.flatMap(k -> value.map(v -> new Shape.Entries(k, v)));
   }
 
   /** Returns whether values of the type can have several classes that a contract can carry. */
   boolean isUnion(Class<?> raw) {
     return PlainClasses.isSupported(raw)
+        && !converted.converts(raw)
         && (!PlainClasses.isConcrete(raw) || subtypes.of(raw).size() > 1);
   }
 
@@ -216,6 +238,9 @@ final class ShapeReader {
 
   /** Reads the shape of the direct instances of a record, class or enum. */
   Optional<CompositeShape> readComposite(ResolvedType type, String location) {
+    if (converted.converts(type.raw())) {
+      return converted.read(type, location).map(CompositeShape.class::cast);
+    }
     if (!PlainClasses.isSupported(type.raw())) {
       UnsupportedType.report(type.raw(), location, findings);
       return Optional.empty();

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -41,11 +43,13 @@ public final class Shapes {
 
   /**
    * Returns the shape of a type that is not part of a contract, such as the result of a getter, or
-   * empty if a stored value could not have that type.
+   * empty if that type is unsupported or needs a conversion. Earlier releases omit such getters
+   * from JSON, so adding them could reveal data.
    */
   public static Optional<Shape> of(Type type) {
     ContractFindings findings = new ContractFindings();
-    ShapeReader reader = new ShapeReader(new Subtypes(List.of(), List.of()), findings);
+    ShapeReader reader =
+        new ShapeReader(new Subtypes(List.of(), List.of(), false), Conversions.NONE, findings);
     Optional<Shape> shape = reader.read(type, Map.of(), type.getTypeName());
     reader.checkRecursion();
     return findings.isEmpty() ? shape : Optional.empty();
@@ -72,5 +76,15 @@ public final class Shapes {
       collect(entries.key(), found);
       collect(entries.value(), found);
     }
+  }
+
+  /** Returns the actor references in the fields of a message that has no shape. */
+  public static Stream<ActorRef<Object>> referencesIn(Object message) {
+    return ClassField.allOf(message.getClass()).stream()
+        .map(ClassField::field)
+        .filter(field -> field.getType() == ActorRef.class && field.trySetAccessible())
+        .map(field -> (ActorRef<?>) Invoker.call(field, message))
+        .filter(ref -> ref != null && !PlaceholderRef.INSTANCE.equals(ref))
+        .map(ActorRef::unsafeUpcast);
   }
 }

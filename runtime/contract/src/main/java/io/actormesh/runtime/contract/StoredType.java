@@ -26,8 +26,21 @@ public record StoredType(String service, String name, Shape shape) {
    * @throws ContractException if any type is invalid; the exception lists every problem
    */
   public static List<StoredType> of(String service, List<Class<?>> types) {
+    return of(service, types, List.of());
+  }
+
+  /** Reads the types with the conversions of the service's contract. */
+  public static List<StoredType> of(
+      String service, List<Class<?>> types, List<TypeConversion> conversions) {
+    return Subtypes.preferAnnotated(
+        annotated -> read(service, types, new Conversions(conversions, true), annotated));
+  }
+
+  private static List<StoredType> read(
+      String service, List<Class<?>> types, Conversions conversions, boolean annotated) {
     ContractFindings findings = new ContractFindings();
-    ShapeReader shapes = new ShapeReader(new Subtypes(List.of(), types), findings);
+    ShapeReader shapes =
+        new ShapeReader(new Subtypes(List.of(), types, annotated), conversions, findings);
     List<StoredType> stored = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Class<?> type : types) {

@@ -57,7 +57,7 @@ public final class StreamReader {
           "add a reply, such as ActorRef<Done> replyTo, to signal that the stream has been"
               + " consumed");
     }
-    return readElementShape(component.type(), location)
+    return readElementShape(InheritedTypes.in(message, component.type()), location)
         .map(element -> new Operation.Argument(component.name(), element));
   }
 

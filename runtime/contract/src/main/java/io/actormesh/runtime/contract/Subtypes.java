@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 final class Subtypes {
 
   private final Set<Class<?>> listed;
+  private final boolean annotated;
   private final Set<Class<?>> candidates = new HashSet<>();
   private final Set<Class<?>> used = new HashSet<>();
 
@@ -27,10 +29,28 @@ final class Subtypes {
    *
    * @param roots the types whose top-level classes are searched for all subtypes
    * @param listed the classes that the application named explicitly
+   * @param annotated whether {@code JsonSubTypes} adds subtypes
    */
-  Subtypes(Collection<Class<?>> roots, Collection<Class<?>> listed) {
+  Subtypes(Collection<Class<?>> roots, Collection<Class<?>> listed, boolean annotated) {
+    this.annotated = annotated;
     this.listed = new LinkedHashSet<>(listed);
     Stream.concat(roots.stream(), listed.stream()).forEach(type -> addNest(type, candidates));
+  }
+
+  /**
+   * Reads types with the subtypes in their annotations or, if that fails, without them. Earlier
+   * releases ignore the annotation, and thus accept unsupported types in it.
+   */
+  static <T> T preferAnnotated(Function<Boolean, T> reader) {
+    try {
+      return reader.apply(true);
+    } catch (ContractException invalid) {
+      try {
+        return reader.apply(false);
+      } catch (ContractException alsoInvalid) {
+        throw invalid;
+      }
+    }
   }
 
   private static void addNest(Class<?> type, Set<Class<?>> nest) {
@@ -103,6 +123,10 @@ final class Subtypes {
   private List<Class<?>> openSubtypes(Class<?> type, Predicate<Class<?>> isHidden) {
     Set<Class<?>> known = new HashSet<>(candidates);
     addNest(type, known);
+    // A concrete class that became a union would change its stored format.
+    if (annotated && !PlainClasses.isConcrete(type)) {
+      known.addAll(Annotations.jsonSubtypes(type));
+    }
     List<Class<?>> subtypes =
         known.stream().filter(each -> each != type && type.isAssignableFrom(each)).toList();
     List<Class<?>> hidden = subtypes.stream().filter(isHidden).toList();

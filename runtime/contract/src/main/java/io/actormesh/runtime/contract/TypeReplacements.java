@@ -10,30 +10,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.nio.Buffer;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
-import java.util.BitSet;
 import java.util.Calendar;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.util.ByteString;
 
 /** Suggested replacements for types that contracts do not support. */
 final class TypeReplacements {
@@ -51,10 +41,6 @@ final class TypeReplacements {
   static final List<Map.Entry<Class<?>, String>> BY_CLASS =
       List.of(
           entry(Throwable.class, "send an error record, or reply with StatusReply.error"),
-          entry(OptionalInt.class, "use Optional<Integer>"),
-          entry(OptionalLong.class, "use Optional<Long>"),
-          entry(OptionalDouble.class, "use Optional<Double>"),
-          entry(Date.class, "use java.time.Instant"),
           entry(Clock.class, "use java.time.Instant"),
           entry(Calendar.class, "use java.time.ZonedDateTime"),
           entry(TimeZone.class, "use java.time.ZoneId"),
@@ -66,16 +52,10 @@ final class TypeReplacements {
           entry(InetAddress.class, "use a String, such as 192.0.2.1"),
           entry(InetSocketAddress.class, "use a String for the host and an int for the port"),
           entry(Pattern.class, "use a String and compile the pattern where it is needed"),
-          entry(Charset.class, "use a String with the name of the charset"),
           entry(Class.class, "use an enum or a String that identifies the type"),
           entry(CharSequence.class, "use String"),
           entry(Reader.class, "use String"),
-          entry(AtomicBoolean.class, "use boolean"),
-          entry(AtomicInteger.class, "use int"),
-          entry(AtomicLong.class, "use long"),
           entry(Number.class, "use a concrete number type, such as long or BigDecimal"),
-          entry(BitSet.class, "use Set<Integer>, a Set of an enum, or byte[]"),
-          entry(ByteString.class, USE_BYTE_ARRAY),
           entry(Buffer.class, USE_BYTE_ARRAY),
           entry(InputStream.class, USE_BYTE_ARRAY),
           entry(OutputStream.class, "reply with byte[], or with Source<byte[], NotUsed>"),
@@ -91,12 +71,7 @@ final class TypeReplacements {
    * The suggested replacements, keyed by class name, for types from modules and libraries that may
    * not be on the class path.
    */
-  static final Map<String, String> BY_NAME =
-      Map.of(
-          "java.sql.Date", "use java.time.LocalDate",
-          "java.sql.Time", "use java.time.LocalTime",
-          "com.fasterxml.jackson.databind.JsonNode",
-              "use a record, or a String that contains the JSON");
+  static final Map<String, String> BY_NAME = Map.of("java.sql.Time", "use java.time.LocalTime");
 
   private TypeReplacements() {}
 

@@ -20,9 +20,11 @@ final class TypeResolver {
   // for a record such as Node<T> with a component of type Node<List<T>>.
   private static final int MAX_DEPTH = 16;
 
+  private final Conversions conversions;
   private final ContractFindings findings;
 
-  TypeResolver(ContractFindings findings) {
+  TypeResolver(Conversions conversions, ContractFindings findings) {
+    this.conversions = conversions;
     this.findings = findings;
   }
 
@@ -127,7 +129,11 @@ final class TypeResolver {
    * Returns whether contracts support the generic class. Other generic classes are rejected
    * regardless of their type arguments, so their arguments are not resolved.
    */
-  private static boolean isSupportedGeneric(Class<?> raw) {
+  private boolean isSupportedGeneric(Class<?> raw) {
+    Optional<TypeConversion> conversion = conversions.of(raw);
+    if (conversion.isPresent()) {
+      return conversion.get().needsTypeArguments;
+    }
     return PlainClasses.isSupported(raw)
         || Containers.kindOf(raw).isPresent()
         || raw == ActorRef.class

@@ -1,7 +1,8 @@
 package io.actormesh.runtime.contract;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.Serializable;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -14,7 +15,7 @@ final class UnsupportedType {
   private UnsupportedType() {}
 
   static void report(Class<?> type, String location, ContractFindings findings) {
-    findings.add(location, "cannot serialize " + kind(type) + " " + name(type), fix(type));
+    findings.add(location, "cannot serialize " + kind(type) + " " + type.getTypeName(), fix(type));
   }
 
   private static String kind(Class<?> type) {
@@ -24,8 +25,26 @@ final class UnsupportedType {
     return type.isInterface() ? "the interface" : type.isArray() ? "the array" : "the class";
   }
 
-  private static String name(Class<?> type) {
-    return type.getSimpleName();
+  /** Returns the advice to register a conversion, with the line that fits the type. */
+  static String conversionAdvice(Class<?> type) {
+    int parameters = type.getTypeParameters().length;
+    boolean container = Iterable.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+    String form =
+        container && parameters == 2
+            ? "Map"
+            : container && parameters == 1
+                ? (type.getSimpleName().startsWith("Option") ? "Optional" : "List")
+                : "String";
+    return "add converting(TypeConversion.of("
+        + requireNonNullElse(type.getCanonicalName(), type.getName())
+        + ".class, "
+        + form
+        + ".class, to"
+        + form
+        + ", from"
+        + form
+        + ")) to the contract builder, or use TypeConversion.jackson or"
+        + " TypeConversion.pekkoSerializer";
   }
 
   private static String fix(Class<?> type) {
@@ -41,21 +60,14 @@ final class UnsupportedType {
     if (StreamTypes.isOtherStream(type)) {
       return "use " + StreamTypes.EXPECTED;
     }
-    return TypeReplacements.of(type).orElseGet(() -> structuralFix(type));
+    return TypeReplacements.of(type)
+        .map(replacement -> replacement + "; or " + conversionAdvice(type))
+        .orElseGet(() -> structuralFix(type));
   }
 
   private static String structuralFix(Class<?> type) {
     if (type.isArray()) {
       return "use List<" + type.getComponentType().getSimpleName() + ">";
-    }
-    if (Set.class.isAssignableFrom(type)) {
-      return "use Set<…>";
-    }
-    if (Iterable.class.isAssignableFrom(type) || Iterator.class.isAssignableFrom(type)) {
-      return "use List<…> or Set<…>";
-    }
-    if (Map.class.isAssignableFrom(type)) {
-      return "use Map<…>";
     }
     if (GENERAL_SUPERTYPES.contains(type)) {
       return "use a concrete record or a sealed interface of records";
@@ -64,7 +76,7 @@ final class UnsupportedType {
       return "functions cannot be serialized; use an enum or a sealed interface of records to"
           + " select the behavior";
     }
-    return "copy the data that you need into a record";
+    return conversionAdvice(type);
   }
 
   private static boolean isFunctionType(Class<?> type) {

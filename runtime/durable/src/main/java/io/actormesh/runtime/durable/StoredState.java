@@ -8,6 +8,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ContractException;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.state.StoredTypeBinding;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.serialization.SerializerDetails;
 
@@ -46,16 +48,26 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
    */
   public static StoredState of(
       Map<String, List<Class<?>>> byService,
+      Function<String, List<TypeConversion>> conversions,
       boolean hasViews,
       NodeSettings settings,
       Config application,
       Findings findings) {
 
+    boolean writesTypes = application.getString("actormesh.state.serializer").equals("actormesh");
+    boolean stores = byService.values().stream().anyMatch(all -> !all.isEmpty());
     List<StoredType> types = new ArrayList<>();
     for (Map.Entry<String, List<Class<?>>> service : byService.entrySet()) {
+      List<TypeConversion> converted = conversions.apply(service.getKey());
       try {
-        types.addAll(StoredType.of(service.getKey(), service.getValue()));
+        types.addAll(StoredType.of(service.getKey(), service.getValue(), converted));
       } catch (ContractException e) {
+        if (!writesTypes) {
+          service
+              .getValue()
+              .forEach(type -> types.addAll(ifReadable(service.getKey(), type, converted)));
+          continue;
+        }
         e.findings()
             .forEach(
                 finding ->
@@ -70,8 +82,8 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
     boolean hasCustomJournal =
         application.hasPath(JOURNAL_PLUGIN_KEY)
             && !application.getString(JOURNAL_PLUGIN_KEY).isEmpty();
-    boolean writesTypes = application.getString("actormesh.state.serializer").equals("actormesh");
-    if (hasCustomJournal && !types.isEmpty() && !settings.state().embedded()) {
+
+    if (hasCustomJournal && stores && !settings.state().embedded()) {
       findings.add(
           Finding.warning(
               "actormesh.state.url",
@@ -79,12 +91,22 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
               "this setting is ignored, because " + JOURNAL_PLUGIN_KEY + " is set",
               "Remove one of them. See docs/how-to/migrate-a-journal.md"));
     }
-    if ((types.isEmpty() && !hasViews) || hasCustomJournal) {
+    if ((!stores && !hasViews) || hasCustomJournal) {
       return new StoredState(types, Optional.empty(), writesTypes);
     }
     Optional<StateStore> store = ServiceLoader.load(StateStore.class).findFirst();
     check(store, settings, findings);
     return new StoredState(types, store, writesTypes);
+  }
+
+  /** The application's serializers can store types that the mesh could never have written. */
+  private static List<StoredType> ifReadable(
+      String service, Class<?> type, List<TypeConversion> conversions) {
+    try {
+      return StoredType.of(service, List.of(type), conversions);
+    } catch (ContractException unsupported) {
+      return List.of();
+    }
   }
 
   private static void check(Optional<StateStore> store, NodeSettings settings, Findings findings) {

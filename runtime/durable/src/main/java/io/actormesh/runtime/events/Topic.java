@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.events.topic.MessageType;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import java.time.Duration;
@@ -51,7 +52,13 @@ public final class Topic<T> {
    * @throws io.actormesh.runtime.contract.ContractException if the name or the type is invalid
    */
   public static <T> Topic<T> of(String name, Class<T> type) {
-    return new Topic<>(TopicProtocol.contract(name), MessageType.of(name, type), DEFAULT_RETENTION);
+    return of(name, type, new TypeConversion[0]);
+  }
+
+  /** Creates a topic whose messages contain types that need the given conversions. */
+  public static <T> Topic<T> of(String name, Class<T> type, TypeConversion... conversions) {
+    return new Topic<>(
+        TopicProtocol.contract(name), MessageType.of(name, type, conversions), DEFAULT_RETENTION);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.actormesh.runtime.view;
 import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
@@ -39,9 +40,10 @@ record RowMapping<R>(
   /** PostgreSQL limits an index entry to 2,704 bytes, of which the key may take 600. */
   private static final int MAX_INDEXED_BYTES = 2000;
 
-  static <R> RowMapping<R> of(String name, int version, String service, Class<R> type) {
-    Shape rowShape = StoredType.of(service, List.of(type)).get(0).shape();
-    if (!(rowShape instanceof CompositeShape shape) || type.isEnum()) {
+  static <R> RowMapping<R> of(String name, int version, ServiceContract<?> source, Class<R> type) {
+    String service = source.name();
+    Shape rowShape = StoredType.of(service, List.of(type), source.conversions()).get(0).shape();
+    if (!(rowShape instanceof CompositeShape shape) || shape.isWrapper() || type.isEnum()) {
       throw new IllegalArgumentException(
           "rowType: " + type.getName() + " (expected: a record, whose components become columns)");
     }

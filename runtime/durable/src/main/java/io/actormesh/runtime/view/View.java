@@ -65,7 +65,7 @@ public final class View<R> {
    */
   public static <R> View<R> of(
       String name, int version, ServiceContract<?> source, Class<R> rowType) {
-    return new View<>(RowMapping.of(name, version, source.name(), rowType), List.of(), null, null);
+    return new View<>(RowMapping.of(name, version, source, rowType), List.of(), null, null);
   }
 
   /**

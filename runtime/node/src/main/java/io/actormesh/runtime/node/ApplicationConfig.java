@@ -8,9 +8,12 @@ import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.MissingReferenceConf;
 import io.actormesh.runtime.config.StraySettings;
+import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.view.View;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,7 @@ final class ApplicationConfig {
 
   private final TopicDeclarations topics = new TopicDeclarations();
   private final List<View<?>> views = new ArrayList<>();
+  private final Map<String, List<TypeConversion>> readConversions = new HashMap<>();
   private Config settings = ConfigFactory.empty();
   private @Nullable Config complete;
   private ApplicationSystem system = ApplicationSystem.DEFAULT;
@@ -43,6 +47,11 @@ final class ApplicationConfig {
   /** Returns the application's topics and subscriptions, which contribute default policies. */
   TopicDeclarations topics() {
     return topics;
+  }
+
+  /** Returns the conversions of the services whose events the node only reads. */
+  Map<String, List<TypeConversion>> readConversions() {
+    return readConversions;
   }
 
   void addView(View<?> view) {

@@ -10,7 +10,9 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.SettingsCheck;
 import io.actormesh.runtime.config.VersionCheck;
+import io.actormesh.runtime.contract.PekkoForms;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ExtendedActorSystem;
 
 /** The contracts, and the calls to services inside and outside the mesh. */
 final class CallFeature implements Feature {
@@ -46,6 +49,13 @@ final class CallFeature implements Feature {
 
   @Override
   public void install(NodeParts node, FeatureHooks hooks) {
+    PekkoForms.register(
+        (ExtendedActorSystem) node.system().classicSystem(),
+        Stream.concat(
+            node.plan().contracts().values().stream()
+                .flatMap(contract -> contract.operations().stream())
+                .flatMap(operation -> operation.shapes().stream()),
+            node.plan().state().types().stream().map(StoredType::shape)));
     node.externals().start();
     Supplier<RegistrySnapshot> registry = node.registry()::snapshot;
     QuotaExchange.start(node.system(), registry, node.quotas(), node.ticker());

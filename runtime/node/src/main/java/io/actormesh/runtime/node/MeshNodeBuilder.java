@@ -351,6 +351,16 @@ public final class MeshNodeBuilder {
   }
 
   /**
+   * Allows this node to read a service's events like {@link #reading(String, Class...)}, with the
+   * type conversions of its contract.
+   */
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder reading(ServiceContract<?> service, Class<?>... types) {
+    application.readConversions().put(service.name(), service.conversions());
+    return reading(service.name(), types);
+  }
+
+  /**
    * Sets the environment variables to use instead of those of the process. Only {@code MESH_*}
    * variables are read.
    */

@@ -134,7 +134,16 @@ record NodePlan(
             List.copyOf(exposed),
             List.copyOf(httpRoutes),
             checks,
-            StoredState.of(types, !views.isEmpty(), settings, application, findings),
+            StoredState.of(
+                types,
+                service ->
+                    contracts.containsKey(service)
+                        ? contracts.get(service).conversions()
+                        : applicationConfig.readConversions().getOrDefault(service, List.of()),
+                !views.isEmpty(),
+                settings,
+                application,
+                findings),
             List.copyOf(declaredConsumers),
             topics,
             views,

@@ -3,10 +3,10 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
-import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.grpc.StatusError;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
@@ -16,6 +16,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
@@ -51,6 +52,7 @@ public final class ReplySender {
   private final String messageType;
   private final String operation;
   private final ReplyKind kind;
+  private final Map<String, CompositeShape> errors;
   private final @Nullable Class<?> replyClass;
   private final OperationCodec<?> codec;
   private final UnaryOperator<Object> localCopy;
@@ -62,6 +64,7 @@ public final class ReplySender {
     this.kind = operation.replyKind();
     this.replyClass = operation.replyType().map(ReplySender::rawClass).orElse(null);
     this.codec = codec;
+    this.errors = operation.errors();
     this.localCopy = operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
     this.streamReplies =
         operation
@@ -97,7 +100,7 @@ public final class ReplySender {
       return wrongType(call, "a StatusReply", reply, load);
     }
     return status.isError()
-        ? sendError(call, errorText(status.getError()), maxBytes, load)
+        ? sendError(call, DeclaredErrors.textOf(errors, status.getError()), maxBytes, load)
         : sendValue(call, status.getValue(), streams, maxBytes, load);
   }
 
@@ -176,11 +179,6 @@ public final class ReplySender {
           operation,
           messageType);
     }
-  }
-
-  /** Returns the text that the caller receives for a {@code StatusReply.error}. */
-  public static String errorText(Throwable error) {
-    return StatusError.textOf(StageFailures.unwrap(error));
   }
 
   private static @Nullable Class<?> rawClass(Type type) {

@@ -112,6 +112,7 @@ final class ClassMembers {
   Optional<Shape> shapeOf(Type declared, CompositeShape owner) {
     return owner.components().stream()
         .filter(component -> component.type().equals(declared))
+        .filter(component -> !owner.isConverted(owner.components().indexOf(component)))
         .map(Component::shape)
         .findFirst()
         .or(() -> shapeOf(declared));

@@ -65,6 +65,11 @@ public record JsonField(
 
   /** Returns the value of this field in a reply of the given shape. */
   public @Nullable Object value(CompositeShape owner, Object reply) {
-    return getter == null ? owner.value(reply, component) : getter.apply(reply);
+    if (getter == null) {
+      return owner.value(reply, component);
+    }
+    return component == COMPUTED
+        ? getter.apply(reply)
+        : owner.toForm(component, getter.apply(reply));
   }
 }

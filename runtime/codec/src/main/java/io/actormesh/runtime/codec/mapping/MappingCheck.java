@@ -2,6 +2,7 @@ package io.actormesh.runtime.codec.mapping;
 
 import io.actormesh.runtime.codec.mapping.MappingProblem.Kind;
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.JsonForm;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
@@ -47,6 +48,11 @@ public record MappingCheck(List<MappingProblem> errors, List<MappingProblem> war
   }
 
   private static List<MappingProblem> problems(Shape shape, ReachableShapes shapes, boolean reply) {
+    if (shape instanceof CompositeShape wrapper && wrapper.isWrapper()) {
+      return wrapper.jsonForm().orElse(null) instanceof JsonForm.Unavailable none
+          ? problem(Kind.CONFLICT, wrapper.toString(), none.problem(), none.fix())
+          : List.of();
+    }
     List<MappingProblem> problems = new ArrayList<>();
     if (shape instanceof Shape.Constants constants) {
       problems.addAll(EnumMapping.of(constants).problems());

@@ -25,7 +25,9 @@ public final class ObjectMapping {
   private ObjectMapping(CompositeShape shape) {
     this.shape = shape;
     // The annotations of an enum describe its constants, not the object that wraps the constant.
-    this.members = ClassMembers.of(shape.rawType().isEnum() ? Object.class : shape.rawType());
+    this.members =
+        ClassMembers.of(
+            shape.rawType().isEnum() || shape.isWrapper() ? Object.class : shape.rawType());
     this.rules = new ClassRules(members);
     FieldCollector found = new FieldCollector(shape, members, rules);
     this.fields = found.fields.stream().sorted(rules.order()).toList();

@@ -6,7 +6,10 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 
 /** Utility methods that examine the declared type of a property. */
 final class PropertyTypes {
@@ -17,7 +20,15 @@ final class PropertyTypes {
     Type returned = getter.getGenericReturnType();
     if (returned instanceof ParameterizedType actual
         && component.type() instanceof ParameterizedType declared) {
-      return component.shape().rawType().isAssignableFrom(getter.getReturnType())
+      // The shape of a converted component does not describe its declared type.
+      Class<?> raw = (Class<?>) declared.getRawType();
+      Class<?> shape = component.shape().rawType();
+      boolean plain =
+          raw.isAssignableFrom(shape)
+              || raw.isAssignableFrom(ArrayList.class)
+              || raw.isAssignableFrom(LinkedHashSet.class)
+              || raw.isAssignableFrom(LinkedHashMap.class);
+      return (plain ? shape : raw).isAssignableFrom(getter.getReturnType())
           && Arrays.equals(actual.getActualTypeArguments(), declared.getActualTypeArguments());
     }
     return returned.equals(component.type()) || boxed(returned).equals(boxed(component.type()));

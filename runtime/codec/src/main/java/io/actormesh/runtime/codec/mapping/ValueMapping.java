@@ -33,6 +33,13 @@ public record ValueMapping(
 
   /** Returns the mapping of a value. It does not apply to the message of an operation. */
   public static ValueMapping of(CompositeShape shape) {
+    if (shape.isWrapper()) {
+      Shape form = shape.components().get(0).shape();
+      return new ValueMapping(
+          true,
+          Optional.of(new Conversion(form, value -> shape.value(value, 0))),
+          singleComponent(shape, form));
+    }
     if (shape.rawType().isEnum()) {
       return NONE;
     }

@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;
+import io.actormesh.runtime.contract.TypeConversion;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,8 +34,9 @@ public final class MessageType<T> {
    *
    * @throws io.actormesh.runtime.contract.ContractException if the type cannot be stored
    */
-  public static <T> MessageType<T> of(String topic, Class<T> type) {
-    return new MessageType<>(type, StoredType.of(topic, List.of(type)).get(0));
+  public static <T> MessageType<T> of(String topic, Class<T> type, TypeConversion... conversions) {
+    return new MessageType<>(
+        type, StoredType.of(topic, List.of(type), List.of(conversions)).get(0));
   }
 
   public TypeSignature signature() {

@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
-import io.actormesh.runtime.grpc.StatusError;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.host.instance.HostedCall;
-import io.actormesh.runtime.host.instance.ReplySender;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
@@ -18,6 +18,7 @@ import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.telemetry.IdempotencyStats.Counters;
 import java.time.Duration;
+import java.util.Map;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class DeduplicatedOperation {
   private final String name;
   private final Duration retention;
   private final boolean statusReply;
+  private final Map<String, CompositeShape> errors;
   private final MessageFingerprint fingerprint;
   private final StoredCodec replies;
   private final Counters counters;
@@ -49,6 +51,7 @@ final class DeduplicatedOperation {
 
   DeduplicatedOperation(Operation<?> operation, Counters counters) {
     this.name = operation.name();
+    this.errors = operation.errors();
     this.retention = operation.idempotencyKeyRetention().orElseThrow();
     this.statusReply = operation.replyKind() == ReplyKind.STATUS;
     this.fingerprint = new MessageFingerprint(operation.message());
@@ -119,7 +122,7 @@ final class DeduplicatedOperation {
   KeyEntry withReply(KeyEntry entry, Object message, int maxBytes) {
     KeyEntry replied;
     if (statusReply && ((StatusReply<?>) message).isError()) {
-      String text = ReplySender.errorText(((StatusReply<?>) message).getError());
+      String text = DeclaredErrors.textOf(errors, ((StatusReply<?>) message).getError());
       replied = entry.with(Status.REJECTED, ByteString.fromString(text));
     } else {
       Object value = statusReply ? ((StatusReply<?>) message).getValue() : message;
@@ -147,7 +150,8 @@ final class DeduplicatedOperation {
           Object value = entry.isErased() ? onlyReply : replies.decode(entry.reply().toArray());
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
-        case REJECTED -> statusReply ? StatusError.toReply(entry.reply().utf8String()) : null;
+        case REJECTED ->
+            statusReply ? DeclaredErrors.toReply(errors, entry.reply().utf8String()) : null;
         case APPLIED, POSSIBLY_APPLIED -> null;
       };
     } catch (CodecException incompatible) {

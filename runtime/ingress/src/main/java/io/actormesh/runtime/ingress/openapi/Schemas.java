@@ -75,6 +75,15 @@ final class Schemas {
     if (shape instanceof Shape.Nothing) {
       return JsonTrees.object("type", "object").put("additionalProperties", false);
     }
+    if (shape instanceof CompositeShape wrapper && wrapper.isWrapper()) {
+      return wrapper.jsonForm().isEmpty()
+          ? of(wrapper.components().get(0).shape())
+          : JsonTrees.object(
+              "description",
+              wrapper.rawType() == Object.class
+                  ? "Any JSON value."
+                  : "The JSON form of " + wrapper + ".");
+    }
     // Client generators would create a wrapper class for a named schema of a scalar.
     return shape instanceof CompositeShape composite && objects.isScalar(composite)
         ? objects.definition(composite)

@@ -1,0 +1,59 @@
+package io.actormesh.runtime.codec;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.JsonForm;
+import java.io.IOException;
+import java.io.StringWriter;
+
+/** Encodes a converted value whose JSON a library defines. The limits of the parser still apply. */
+final class JsonEmbedded extends JacksonValue {
+
+  private final JsonForm form;
+  private final boolean untyped;
+
+  JsonEmbedded(CompositeShape shape) {
+    this.form = shape.jsonForm().orElseThrow();
+    this.untyped = shape.rawType() == Object.class;
+  }
+
+  @Override
+  void write(JsonGenerator out, Object value) throws IOException {
+    out.writeRawValue(form.write(value));
+  }
+
+  @Override
+  @SuppressWarnings("NullAway") // Only a map value is untyped, and a map value can be null.
+  Object read(JsonParser in) throws IOException {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator out = StrictJson.FACTORY.createGenerator(text)) {
+      out.enable(JsonGenerator.Feature.STRICT_DUPLICATE_DETECTION);
+      copy(in, out);
+    }
+    Object value = form.read(text.toString());
+    if (value == null && !untyped) {
+      throw FieldProblem.unreadable("must not be null");
+    }
+    return value;
+  }
+
+  private static void copy(JsonParser in, JsonGenerator out) throws IOException {
+    int depth = 0;
+    do {
+      JsonToken token = in.currentToken();
+      if (token == JsonToken.VALUE_NUMBER_FLOAT) {
+        // Expanding a huge exponent would take the library minutes.
+        if (Math.abs((long) in.getDecimalValue().scale()) > 10_000
+            || !Double.isFinite(in.getDoubleValue())) {
+          throw FieldProblem.unreadable("a number is out of range");
+        }
+        out.writeNumber(in.getText());
+      } else {
+        out.copyCurrentEvent(in);
+      }
+      depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+    } while (depth > 0 && in.nextToken() != null);
+  }
+}
