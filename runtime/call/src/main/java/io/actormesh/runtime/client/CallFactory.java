@@ -98,6 +98,12 @@ final class CallFactory<C> {
         options.entityKey() == null
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
+    CallContext parent = settings.parentContext();
+    call.given =
+        call.given.withRequestId(
+            options.requestId() == null && parent != null
+                ? parent.requestId()
+                : options.requestId());
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.config.TextRule;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *     ServiceClient#forKey} or of the message
  * @param idempotencyKey the idempotency key of a call to a deduplicated operation, or null to use
  *     the key of {@link ServiceClient#withIdempotencyKey} or a key that the mesh supplies
+ * @param requestId the request ID for the logs of handlers, or null to inherit it from the call
+ *     context
  */
 public record CallOptions(
     @Nullable Duration deadline,
@@ -49,7 +52,42 @@ public record CallOptions(
     @Nullable CallReport report,
     int messageBytes,
     @Nullable String entityKey,
-    @Nullable String idempotencyKey) {
+    @Nullable String idempotencyKey,
+    @Nullable String requestId) {
+
+  /** Creates options without a request ID. */
+  public CallOptions(
+      @Nullable Duration deadline,
+      @Nullable Priority priority,
+      @Nullable String caller,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      int flow,
+      @Nullable String route,
+      Baggage baggage,
+      @Nullable Session session,
+      boolean inline,
+      @Nullable CallReport report,
+      int messageBytes,
+      @Nullable String entityKey,
+      @Nullable String idempotencyKey) {
+    this(
+        deadline,
+        priority,
+        caller,
+        trace,
+        identity,
+        flow,
+        route,
+        baggage,
+        session,
+        inline,
+        report,
+        messageBytes,
+        entityKey,
+        idempotencyKey,
+        null);
+  }
 
   /** Creates options without an idempotency key. */
   public CallOptions(
@@ -132,6 +170,10 @@ public record CallOptions(
   }
 
   public CallOptions {
+    if (requestId != null && !TextRule.LINE.accepts(requestId)) {
+      throw new IllegalArgumentException(
+          "requestId: invalid text (expected: " + TextRule.LINE.expected() + ")");
+    }
     if (identity != null) {
       Identity.require(identity);
     }
@@ -168,7 +210,8 @@ public record CallOptions(
         report,
         messageBytes,
         entityKey,
-        idempotencyKey);
+        idempotencyKey,
+        requestId);
   }
 
   /** Returns a copy of these options with the given entity key. */
@@ -187,7 +230,8 @@ public record CallOptions(
         report,
         messageBytes,
         key,
-        idempotencyKey);
+        idempotencyKey,
+        requestId);
   }
 
   /**
@@ -211,6 +255,7 @@ public record CallOptions(
         report,
         messageBytes,
         entityKey,
-        key);
+        key,
+        requestId);
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.LogContext;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +37,13 @@ public record RequestScope(CallContext context, boolean hasPriority, int flow) {
   /** Runs a task with this scope and its call context set as current. */
   public void run(Runnable task) {
     RequestScope outerScope = CURRENT.get();
-    CallContext outerContext = AmbientContext.enter(context);
+    CallContext outerContext = LogContext.enter(context);
     CURRENT.set(this);
     try {
       task.run();
     } finally {
       CURRENT.set(outerScope);
-      AmbientContext.leave(outerContext);
+      LogContext.leave(context, outerContext);
     }
   }
 

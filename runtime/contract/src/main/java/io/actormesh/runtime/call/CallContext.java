@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     match on. Nested calls inherit the baggage
  * @param delivery an opaque value from which nested calls derive their idempotency keys, or null
  *     unless the call handles an event or a topic message
+ * @param requestId the ID of the HTTP or gRPC request that led to the call, or null. Nested calls
+ *     inherit it
  */
 public record CallContext(
     String service,
@@ -36,7 +38,8 @@ public record CallContext(
     @Nullable TraceContext trace,
     @Nullable String identity,
     Baggage baggage,
-    @Nullable DeliveryContext delivery) {
+    @Nullable DeliveryContext delivery,
+    @Nullable String requestId) {
 
   /**
    * Creates a context.
@@ -67,6 +70,7 @@ public record CallContext(
         trace,
         identity,
         baggage,
+        null,
         null);
   }
 

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.config.TextRule;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
 import io.netty.buffer.ByteBuf;
@@ -35,7 +36,8 @@ public record ClusterCall(
     @Nullable TraceContext trace,
     @Nullable String identity,
     int client,
-    Baggage baggage) {
+    Baggage baggage,
+    @Nullable String requestId) {
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
@@ -44,6 +46,7 @@ public record ClusterCall(
     require(TextRule.LINE.accepts(caller), "the caller is not " + TextRule.LINE.expected());
     require(attempt >= 1, "the attempt number is less than 1");
     require(identity == null || Identity.isValid(identity), "the identity is invalid");
+    requestId = CallValues.loggable(requestId);
     timeout = timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     attempt = Math.min(attempt, MAX_ATTEMPT);
   }
@@ -58,7 +61,8 @@ public record ClusterCall(
         call.trace(),
         call.identity(),
         call.values().client(),
-        call.values().baggage());
+        call.values().baggage(),
+        call.values().requestId());
   }
 
   /** Returns the request body for the message. Does not release the payload. */
@@ -83,6 +87,9 @@ public record ClusterCall(
             writeText(out, name);
             writeText(out, value);
           });
+      if (requestId != null) {
+        writeText(out, requestId);
+      }
       out.setInt(0, out.writerIndex() - Integer.BYTES);
       out.writeBytes(payload, payload.readerIndex(), payload.readableBytes());
       return ByteBufUtil.getBytes(out);
@@ -127,7 +134,8 @@ public record ClusterCall(
           trace,
           identity.isEmpty() ? null : identity,
           client,
-          baggage);
+          baggage,
+          in.isReadable() ? readText(in) : null);
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     }

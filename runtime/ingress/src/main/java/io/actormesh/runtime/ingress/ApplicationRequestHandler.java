@@ -71,7 +71,9 @@ final class ApplicationRequestHandler {
                 1,
                 exchange.trace,
                 exchange.identity,
-                baggage),
+                baggage,
+                null,
+                exchange.head.requestId()),
             priority != null,
             flow);
   }

@@ -265,7 +265,8 @@ public final class RequestExchange implements Claimant {
         report,
         messageBytes,
         entityKey,
-        idempotencyKey);
+        idempotencyKey,
+        head.requestId());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.config.TextRule;
 import io.actormesh.runtime.replay.DeliveryTag;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,10 @@ public record CallValues(
     Baggage baggage,
     @Nullable String entityKey,
     @Nullable String idempotencyKey,
-    @Nullable DeliveryTag delivery) {
-  public static final CallValues NONE = new CallValues(0, Baggage.EMPTY, null, null, null);
+    @Nullable DeliveryTag delivery,
+    @Nullable String requestId) {
+
+  public static final CallValues NONE = new CallValues(0, Baggage.EMPTY, null, null, null, null);
 
   /** Returns the given values, without allocating if all are absent. */
   public static CallValues of(
@@ -26,23 +29,34 @@ public record CallValues(
       Baggage baggage,
       @Nullable String entityKey,
       @Nullable String idempotencyKey,
-      @Nullable DeliveryTag delivery) {
+      @Nullable DeliveryTag delivery,
+      @Nullable String requestId) {
     return client == 0
             && baggage.isEmpty()
             && entityKey == null
             && idempotencyKey == null
             && delivery == null
+            && requestId == null
         ? NONE
-        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery);
+        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, requestId);
   }
 
   public CallValues withEntityKey(@Nullable String key) {
-    return of(client, baggage, key, idempotencyKey, delivery);
+    return of(client, baggage, key, idempotencyKey, delivery, requestId);
   }
 
   /** Returns the caller's values together with those that the call path computes. */
   public CallValues forAttempt(
       int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
-    return of(clientHash, merged, entityKey, key, tag);
+    return of(clientHash, merged, entityKey, key, tag, requestId);
+  }
+
+  public CallValues withRequestId(@Nullable String id) {
+    return of(client, baggage, entityKey, idempotencyKey, delivery, id);
+  }
+
+  /** Returns a received request ID, or null if it could forge or flood a log line. */
+  public static @Nullable String loggable(@Nullable String id) {
+    return id != null && TextRule.LINE.accepts(id) ? id : null;
   }
 }

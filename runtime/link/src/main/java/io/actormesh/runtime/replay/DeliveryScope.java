@@ -102,7 +102,8 @@ public final class DeliveryScope implements DeliveryContext {
         call.trace(),
         call.identity(),
         call.baggage(),
-        this);
+        this,
+        call.requestId());
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.actormesh.runtime.replay;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.LogContext;
 import io.actormesh.runtime.failure.MeshFailure;
 import java.util.Collection;
 import java.util.Collections;
@@ -67,7 +67,7 @@ public final class HandlerOutcome {
 
   private static CompletionStage<?> start(
       CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
-    CallContext outer = AmbientContext.enter(context);
+    CallContext outer = LogContext.enter(context);
     try {
       CompletionStage<?> stage = handler.call();
       return stage != null
@@ -77,7 +77,7 @@ public final class HandlerOutcome {
     } catch (Exception | LinkageError | AssertionError e) {
       return CompletableFuture.failedFuture(e);
     } finally {
-      AmbientContext.leave(outer);
+      LogContext.leave(context, outer);
     }
   }
 

@@ -190,7 +190,7 @@ public final class TestCall extends OutboundCall {
 
   @Override
   public CallValues values() {
-    return CallValues.of(client, baggage, entityKey, null, null);
+    return CallValues.of(client, baggage, entityKey, null, null, null);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.LogContext;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.tracing.MeshSpan;
 import java.util.function.BooleanSupplier;
@@ -32,7 +33,8 @@ final class CallScope {
       TypedActorContext<?> context,
       ReceiveTarget<C> target,
       boolean mayUnstash) {
-    CallContext outerContext = AmbientContext.enter(call.context());
+    CallContext current = call.context();
+    CallContext outerContext = LogContext.enter(current);
     BooleanSupplier outerCondition =
         mayUnstash ? AmbientContext.hideWhile(PekkoInternals::isUnstashing) : null;
     try {
@@ -44,7 +46,7 @@ final class CallScope {
       if (mayUnstash) {
         var unused = AmbientContext.hideWhile(outerCondition);
       }
-      AmbientContext.leave(outerContext);
+      LogContext.leave(current, outerContext);
     }
   }
 }

@@ -448,7 +448,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
         inbound.values().baggage(),
-        delivery == null ? null : DeliveryScope.within(delivery));
+        delivery == null ? null : DeliveryScope.within(delivery),
+        inbound.values().requestId());
   }
 
   /**

@@ -117,7 +117,9 @@ final class ExportedOperation<C> {
                 call.attempt(),
                 call.trace(),
                 call.identity(),
-                call.baggage()));
+                call.baggage(),
+                null,
+                call.requestId()));
     try {
       return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
     } finally {

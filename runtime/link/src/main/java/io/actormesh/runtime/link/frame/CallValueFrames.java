@@ -16,6 +16,7 @@ public final class CallValueFrames {
   private @Nullable String entityKey;
   private @Nullable String idempotencyKey;
   private @Nullable DeliveryTag delivery;
+  private @Nullable String requestId;
 
   /** Writes one frame for each value that is present. */
   public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
@@ -31,6 +32,11 @@ public final class CallValueFrames {
     if (values.idempotencyKey() != null) {
       IdempotencyKeyFrame.write(writer, out, values.idempotencyKey());
     }
+    if (values.requestId() != null) {
+      int start = writer.begin(out, FrameType.REQUEST_ID, FrameType.OPTIONAL);
+      FrameFields.writeText(out, values.requestId());
+      writer.end(out, start);
+    }
     DeliveryFrame.write(writer, out, values.delivery());
   }
 
@@ -42,6 +48,7 @@ public final class CallValueFrames {
       case FrameType.ENTITY_KEY -> entityKey = EntityKeyFrame.read(body);
       case FrameType.IDEMPOTENCY_KEY -> idempotencyKey = IdempotencyKeyFrame.read(body);
       case FrameType.DELIVERY -> delivery = DeliveryFrame.read(body);
+      case FrameType.REQUEST_ID -> requestId = CallValues.loggable(FrameFields.readText(body));
       default -> {
         return false;
       }
@@ -54,12 +61,14 @@ public final class CallValueFrames {
    * values never leak into the next one.
    */
   public CallValues take() {
-    CallValues values = CallValues.of(client, baggage, entityKey, idempotencyKey, delivery);
+    CallValues values =
+        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, requestId);
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;
     idempotencyKey = null;
     delivery = null;
+    requestId = null;
     return values;
   }
 }

@@ -76,6 +76,9 @@ public final class FrameType {
   /** Carries the place of the next CALL frame in the delivery of an event. Always optional. */
   public static final int DELIVERY = 19;
 
+  /** The ID of the request that led to the next CALL frame. Always optional. */
+  public static final int REQUEST_ID = 20;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 

@@ -1,0 +1,51 @@
+package io.actormesh.runtime.call;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
+
+/**
+ * Keeps the identity of a call in SLF4J's MDC while the application's code handles it.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class LogContext {
+  private LogContext() {}
+
+  /** Calls {@link AmbientContext#enter}, and sets the entries of the MDC. */
+  public static @Nullable CallContext enter(CallContext context) {
+    CallContext previous = AmbientContext.enter(context);
+    replace(previous, context);
+    return previous;
+  }
+
+  /** Reverts {@link #enter}. Entries that the call did not set are left alone. */
+  public static void leave(CallContext context, @Nullable CallContext previous) {
+    replace(context, previous);
+    AmbientContext.leave(previous);
+  }
+
+  private static void replace(@Nullable CallContext old, @Nullable CallContext next) {
+    if (old != null) {
+      MDC.remove("service");
+      MDC.remove("operation");
+      if (old.requestId() != null) {
+        MDC.remove("requestId");
+      }
+      if (old.trace() != null) {
+        MDC.remove("traceId");
+      }
+    }
+    if (next != null) {
+      MDC.put("service", next.service());
+      MDC.put("operation", next.operation());
+      if (next.requestId() != null) {
+        MDC.put("requestId", next.requestId());
+      }
+      if (next.trace() != null) {
+        MDC.put("traceId", next.trace().traceId());
+      }
+    }
+  }
+}
