@@ -31,8 +31,10 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule NO_GRPC_JAVA_OR_NODE_ASSEMBLY =
       noClasses()
+          .that()
+          .haveNameNotMatching(".*(GrpcChannel|Stub|Transport|GrpcJavaStatuses).*")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.grpc..", "com.google.common..", "io.actormesh.runtime.node..")
-          .because("the module needs only the ingress and protobuf-java at run time");
+          .because("only applications that use its stubs have grpc-java");
 }

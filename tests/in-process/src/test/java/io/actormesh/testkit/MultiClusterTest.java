@@ -570,7 +570,8 @@ class MultiClusterTest {
               null,
               "ann",
               0,
-              Baggage.EMPTY)
+              Baggage.EMPTY,
+              null)
           .encode(payload);
     } finally {
       payload.release();

@@ -5,7 +5,7 @@ import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.config.TextRule;
+import io.actormesh.runtime.link.CallValues;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -170,9 +170,9 @@ public record CallOptions(
   }
 
   public CallOptions {
-    if (requestId != null && !TextRule.LINE.accepts(requestId)) {
+    if (requestId != null && CallValues.loggable(requestId) == null) {
       throw new IllegalArgumentException(
-          "requestId: invalid text (expected: " + TextRule.LINE.expected() + ")");
+          "requestId: invalid text (expected: at most 128 visible ASCII characters)");
     }
     if (identity != null) {
       Identity.require(identity);

@@ -5,6 +5,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import java.util.List;
@@ -53,6 +54,14 @@ public final class StreamFailures {
       StreamFailure failure,
       List<Attempt> attempts) {
     String detail = failure.detail();
+    if (code == FailureCode.SERVICE_FAILED) {
+      for (FailureCode chosen : List.of(code, FailureCode.REJECTED)) {
+        if (StatusError.of(chosen, detail) != null) {
+          return MeshFailure.of(
+              new FailureDetail(chosen, service, operation, detail, attempts, Started.YES, null));
+        }
+      }
+    }
     String message =
         detail.isEmpty() ? code.meaning() : detail.endsWith(".") ? detail : detail + ".";
     return MeshFailure.of(

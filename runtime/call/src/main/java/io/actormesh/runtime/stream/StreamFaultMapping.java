@@ -1,6 +1,8 @@
 package io.actormesh.runtime.stream;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 
@@ -16,6 +18,10 @@ final class StreamFaultMapping {
 
   /** Wraps an exception from the producer. A {@link StreamFailure} is returned unchanged. */
   static StreamFailure ofProducer(Throwable cause) {
+    StatusError chosen = StatusError.of(StageFailures.unwrap(cause));
+    if (chosen != null) {
+      return new StreamFailure(StreamFault.FAILED, truncate(StatusError.textOf(chosen)));
+    }
     return cause instanceof StreamFailure failure
         ? failure
         : new StreamFailure(StreamFault.FAILED, truncate("the producer failed: " + cause));

@@ -19,9 +19,11 @@ import io.actormesh.runtime.grpc.GrpcMessage;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -98,6 +100,10 @@ public final class GrpcClient {
    * @param value printable ASCII text, which is Base64 if the name ends with {@code -bin}
    */
   public GrpcClient withMetadata(String name, String value) {
+    return withMetadata(name, List.of(value));
+  }
+
+  GrpcClient withMetadata(String name, List<String> values) {
     String lowerCase = name.toLowerCase(Locale.ROOT);
     if (!METADATA_NAME.matcher(lowerCase).matches()) {
       throw new IllegalArgumentException(
@@ -105,11 +111,11 @@ public final class GrpcClient {
               + name
               + "' (expected: letters, digits, '_', '.' and '-', and no name that gRPC reserves)");
     }
-    if (!METADATA_VALUE.matcher(value).matches()) {
+    if (!values.stream().allMatch(METADATA_VALUE.asMatchPredicate())) {
       throw new IllegalArgumentException(
           "value: invalid character in " + name + " (expected: printable ASCII)");
     }
-    return new GrpcClient(service, headers.copy().set(lowerCase, value), deadline, priority);
+    return new GrpcClient(service, headers.copy().set(lowerCase, values), deadline, priority);
   }
 
   /** Calls a unary method. */
@@ -171,7 +177,7 @@ public final class GrpcClient {
             () -> {
               CallContext previous = AmbientContext.enter(parent);
               try {
-                return responses(method, service.exchange(request, options()));
+                return responses(method, service.exchange(request, options()), response -> {});
               } finally {
                 AmbientContext.leave(previous);
               }
@@ -179,10 +185,16 @@ public final class GrpcClient {
         .mapMaterializedValue(ignored -> NotUsed.getInstance());
   }
 
-  private <R> Source<R, ?> responses(
-      GrpcMethod<R> method, CompletableFuture<UpstreamResponse> exchange) {
+  <R> Source<R, ?> responses(
+      GrpcMethod<R> method,
+      CompletableFuture<UpstreamResponse> exchange,
+      Consumer<UpstreamResponse> observer) {
     return Source.completionStage(exchange)
-        .flatMapConcat(response -> decoder(method, response).stream())
+        .flatMapConcat(
+            response -> {
+              observer.accept(response);
+              return decoder(method, response).stream();
+            })
         .watchTermination(
             (ignored, done) -> done.whenComplete((result, failure) -> abort(exchange)));
   }
@@ -199,7 +211,7 @@ public final class GrpcClient {
         service.service(), method, response, Math.toIntExact(service.maxReply()));
   }
 
-  private ExternalRequest request(
+  ExternalRequest request(
       GrpcMethod<?> method,
       ByteString message,
       @Nullable StreamedBody stream,
@@ -212,7 +224,7 @@ public final class GrpcClient {
     return new ExternalRequest(method.operation(), http, false, !streamsResponse, null, null);
   }
 
-  private CallOptions options() {
+  CallOptions options() {
     return new CallOptions(
         deadline, priority, null, null, null, 0, null, Baggage.EMPTY, null, false, null);
   }
@@ -227,7 +239,7 @@ public final class GrpcClient {
   }
 
   @SuppressWarnings("unchecked") // A subscriber only consumes its elements.
-  private static Subscriber<ByteString> narrow(Subscriber<? super ByteString> subscriber) {
+  static Subscriber<ByteString> narrow(Subscriber<? super ByteString> subscriber) {
     return (Subscriber<ByteString>) subscriber;
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.grpc.client;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import java.util.regex.Pattern;
 
@@ -15,10 +16,15 @@ public final class GrpcMethod<R> {
   private static final Pattern NAME = Pattern.compile("[\\w.]+/\\w+");
 
   private final String name;
-  private final Parser<R> parser;
+  private final Reader<R> parser;
   private final boolean idempotent;
 
-  private GrpcMethod(String name, Parser<R> parser, boolean idempotent) {
+  /** The parser of a response message. */
+  interface Reader<R> {
+    R parseFrom(byte[] bytes, int offset, int length) throws InvalidProtocolBufferException;
+  }
+
+  GrpcMethod(String name, Reader<R> parser, boolean idempotent) {
     this.name = name;
     this.parser = parser;
     this.idempotent = idempotent;
@@ -35,7 +41,7 @@ public final class GrpcMethod<R> {
       throw new IllegalArgumentException(
           "name: '" + name + "' (expected: package.Service/Method, such as shop.v1.Rates/GetRate)");
     }
-    return new GrpcMethod<>(name, requireNonNull(parser, "parser"), false);
+    return new GrpcMethod<>(name, requireNonNull(parser, "parser")::parseFrom, false);
   }
 
   /**
@@ -55,7 +61,7 @@ public final class GrpcMethod<R> {
     return "/" + name;
   }
 
-  Parser<R> parser() {
+  Reader<R> parser() {
     return parser;
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.grpc.schema;
 
+import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
 import java.util.List;
@@ -22,7 +23,12 @@ public interface ServiceSchema<C> {
    * @throws IllegalArgumentException if two names of one type hash to the same number
    */
   static <C> ServiceSchema<C> of(ExposedService<C> service) {
-    return new ContractSchema<>(service);
+    return service
+        .contract()
+        .protoService()
+        .<ServiceSchema<C>>map(
+            descriptor -> new BoundSchema<>((ServiceDescriptor) descriptor, service))
+        .orElseGet(() -> new ContractSchema<>(service));
   }
 
   ServiceContract<C> contract();

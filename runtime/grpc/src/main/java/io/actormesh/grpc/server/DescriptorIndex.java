@@ -23,8 +23,10 @@ final class DescriptorIndex {
   DescriptorIndex(List<ServiceSchema<?>> schemas) {
     for (ServiceSchema<?> schema : schemas) {
       schema.fileDescriptors().values().forEach(bytes -> add(parse(bytes)));
+      services.add(schema.fullName());
     }
     add(HealthService.descriptor());
+    services.add(HealthService.NAME);
   }
 
   private static FileDescriptorProto parse(byte[] bytes) {
@@ -45,7 +47,7 @@ final class DescriptorIndex {
         .forEach(type -> fileOfSymbol.put(scope + type.getName(), file.getName()));
     for (ServiceDescriptorProto service : file.getServiceList()) {
       String name = scope + service.getName();
-      services.add(name);
+
       fileOfSymbol.put(name, file.getName());
       service
           .getMethodList()

@@ -44,7 +44,10 @@ final class GrpcRoutes implements RouteMatcher {
     if (context.settings().api().enabled()) {
       ReflectionService reflection = new ReflectionService(streams, schemas);
       ReflectionService.PATHS.forEach(path -> addBuiltIn(path, reflection::serve));
-      schemas.stream().map(ProtoFileRoute::new).forEach(file -> files.put(file.path(), file));
+      schemas.stream()
+          .filter(schema -> schema.contract().protoService().isEmpty())
+          .map(ProtoFileRoute::new)
+          .forEach(file -> files.put(file.path(), file));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Baggage;
-import io.actormesh.runtime.config.TextRule;
 import io.actormesh.runtime.replay.DeliveryTag;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +19,8 @@ public record CallValues(
     @Nullable String idempotencyKey,
     @Nullable DeliveryTag delivery,
     @Nullable String requestId) {
+
+  private static final int MAX_REQUEST_ID = 128;
 
   public static final CallValues NONE = new CallValues(0, Baggage.EMPTY, null, null, null, null);
 
@@ -57,6 +58,14 @@ public record CallValues(
 
   /** Returns a received request ID, or null if it could forge or flood a log line. */
   public static @Nullable String loggable(@Nullable String id) {
-    return id != null && TextRule.LINE.accepts(id) ? id : null;
+    if (id == null || id.length() > MAX_REQUEST_ID) {
+      return null;
+    }
+    for (int i = 0; i < id.length(); i++) {
+      if (id.charAt(i) <= ' ' || id.charAt(i) > '~') {
+        return null;
+      }
+    }
+    return id;
   }
 }

@@ -1,0 +1,98 @@
+package io.actormesh.grpc.client;
+
+import io.actormesh.grpc.schema.MethodSchema;
+import io.actormesh.grpc.schema.ServiceSchema;
+import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Turns the calls of a stub into calls to a service of the mesh. */
+final class ActorTransport<C> implements StubTransport {
+
+  private final ServiceClient<C> service;
+  private final ActorSystem<?> system;
+  private final Map<String, MethodSchema<C>> methods = new HashMap<>();
+
+  ActorTransport(ServiceClient<C> service, ActorSystem<?> system) {
+    this.service = service;
+    this.system = system;
+    ServiceSchema.of(ExposedService.of(service.contract()))
+        .methods()
+        .forEach(method -> methods.put(method.path(), method));
+  }
+
+  @Override
+  public Source<byte[], ?> start(StubTransport.Request request) {
+    String path = "/" + request.method().getFullMethodName();
+    MethodSchema<C> method = methods.get(path);
+    Source<byte[], NotUsed> stream = request.stream();
+    if (method == null
+        || method.hasHead()
+        || method.operation().streamsArgument() != (stream != null)) {
+      throw GrpcException.of(
+          GrpcCode.UNIMPLEMENTED,
+          "A channel to "
+              + service.contract().name()
+              + " cannot call "
+              + path
+              + ". Use its ServiceClient.");
+    }
+    Operation<C> operation = method.operation();
+    C message =
+        method.decodeRequest(request.message().toArrayUnsafe(), 0, request.message().size());
+    if (stream != null) {
+      message =
+          operation.withArgument(
+              message, stream.map(bytes -> method.decodeElement(bytes, 0, bytes.length)));
+    }
+    CompletableFuture<Object> reply = client(request).call(operation, message, CallOptions.DEFAULT);
+    AtomicBoolean claimed = new AtomicBoolean();
+    return Source.completionStage(reply)
+        .flatMapConcat(
+            value -> {
+              request.responseHeaders().accept(EmptyHttpHeaders.INSTANCE);
+              return claim(value, claimed);
+            })
+        .map(value -> method.encodeReply(value, 0))
+        .watchTermination(
+            (ignored, done) -> done.whenComplete((result, failure) -> abort(reply, claimed)));
+  }
+
+  @SuppressWarnings("unchecked") // A streamed reply always materializes NotUsed.
+  private static Source<Object, NotUsed> claim(Object reply, AtomicBoolean claimed) {
+    claimed.set(true);
+    return reply instanceof Source<?, ?> ? (Source<Object, NotUsed>) reply : Source.single(reply);
+  }
+
+  private void abort(CompletableFuture<Object> reply, AtomicBoolean claimed) {
+    if (!claimed.get() && !reply.cancel(true)) {
+      var unused =
+          reply.thenAccept(value -> claim(value, claimed).runWith(Sink.cancelled(), system));
+    }
+  }
+
+  private ServiceClient<C> client(StubTransport.Request request) {
+    ServiceClient<C> client =
+        request.deadline() == null ? service : service.withDeadline(request.deadline());
+    for (var entry : request.metadata().entrySet()) {
+      String value = String.join(",", entry.getValue());
+      client =
+          switch (entry.getKey()) {
+            case ServiceSchema.KEY_METADATA -> client.forKey(value);
+            case "idempotency-key" -> client.withIdempotencyKey(value);
+            default -> client.withHeader(entry.getKey(), value);
+          };
+    }
+    return client;
+  }
+}

@@ -1,0 +1,25 @@
+package io.actormesh.grpc.proto;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.grpc.StatusError;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+
+/** Lets a service choose its status with the exceptions of grpc-java, which is optional. */
+final class GrpcJavaStatuses {
+  private GrpcJavaStatuses() {}
+
+  static void register() {
+    StatusError.register(StatusException.class, error -> convert(error.getStatus()));
+    StatusError.register(StatusRuntimeException.class, error -> convert(error.getStatus()));
+  }
+
+  private static StatusError convert(Status status) {
+    return new StatusError(
+        status.isOk() ? GrpcStatus.UNKNOWN : GrpcStatus.valueOf(status.getCode().name()),
+        requireNonNullElse(status.getDescription(), ""));
+  }
+}
