@@ -53,6 +53,11 @@
     <!-- The version of both protobuf-java and protoc. It is not in the BOM, so an application can choose its own. -->
     <protobuf.version>4.33.5</protobuf.version>
     <opentelemetry.version>1.67.0</opentelemetry.version>
+    <hibernate-validator.version>8.0.6.Final</hibernate-validator.version>
+    <expressly.version>5.0.0</expressly.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot-health.version>4.0.10</spring-boot-health.version>
+    <spring.version>6.2.19</spring.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>

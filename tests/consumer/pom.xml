@@ -38,6 +38,11 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-archetype</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -163,9 +163,22 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public List<String> warnings() {
+    if (database == Database.H2) {
+      return run(connection -> checkH2(connection.getMetaData().getDatabaseProductVersion()));
+    }
     return database == Database.POSTGRESQL
         ? run(PostgresWarnings.of(system.classicSystem())::find)
         : List.of();
+  }
+
+  static List<String> checkH2(String version) {
+    return version.matches("2\\.[0-4]\\..*")
+        ? List.of()
+        : List.of(
+            "H2 "
+                + version
+                + " is not supported, and can lose events in a file that H2 2.4.240 wrote. Use"
+                + " 2.4.240 (in Spring Boot, set the property h2.version).");
   }
 
   @Override

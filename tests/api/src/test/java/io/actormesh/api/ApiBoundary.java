@@ -29,6 +29,7 @@ final class ApiBoundary {
               "io.actormesh.meshctl",
               "io.actormesh.router",
               "io.actormesh.runtime",
+              "io.actormesh.spring",
               "io.actormesh.testkit",
               "io.actormesh.throttle");
 

@@ -1,6 +1,7 @@
 package io.actormesh.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +57,7 @@ class SpringBootTest {
   @Test
   void pageMatchesProject() throws IOException {
     StringBuilder project = new StringBuilder();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/projects/spring-boot"))) {
+    try (Stream<Path> files = Files.walk(Path.of("src/test/projects"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         project.append(Files.readString(file));
       }
@@ -72,6 +74,37 @@ class SpringBootTest {
   void nodeRunsAsBeanInSpringBoot4(String version, @TempDir Path directory) throws Exception {
     assertServesAndShutsDown(
         MavenProject.copy("spring-boot", directory).replace("pom.xml", VERSION, version));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5.16", "4.2.0"})
+  void starterConfiguresTheNode(String version, @TempDir Path directory) throws Exception {
+    MavenProject project =
+        MavenProject.copy("spring-boot-starter", directory).replace("pom.xml", VERSION, version);
+    assertServesAndShutsDown(project);
+    try (Application shop =
+        Application.java(
+            project,
+            "-jar",
+            "target/shop.jar",
+            "--server.port=0",
+            "--server.address=127.0.0.1",
+            "--spring.profiles.active=closed")) {
+      String url =
+          "http://127.0.0.1:"
+              + shop.awaitOutput("Tomcat started on port (\\d+)(?s:.*)Started Shop");
+      HttpResponse<String> denied =
+          CLIENT.send(
+              HttpRequest.newBuilder(URI.create(url + "/hello/Ann")).build(),
+              BodyHandlers.ofString());
+      assertThat(denied.statusCode()).as(denied::body).isEqualTo(403);
+      assertThat(denied.body()).contains("MESH-FORBIDDEN");
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () -> assertThat(get(url + "/actuator/metrics/actormesh.calls")).contains("greeter"));
+      assertThat(shop.output()).doesNotContain("does not read");
+    }
   }
 
   private static MavenProject forSpringBoot3(Path directory, String version) {

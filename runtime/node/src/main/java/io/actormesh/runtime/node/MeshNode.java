@@ -8,8 +8,10 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -233,5 +235,27 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   /** Returns a stage that completes when this node has terminated for any reason. */
   public CompletionStage<Done> whenTerminated() {
     return node.lifecycle().whenTerminated();
+  }
+
+  /**
+   * Returns the metrics of this node.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public CallMetrics metrics() {
+    return parts.metrics();
+  }
+
+  /**
+   * Returns the reasons for which the readiness probe fails.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<String> notReadyReasons() {
+    return ready()
+        ? node.hooks().readiness.stream().flatMap(source -> source.value().get().stream()).toList()
+        : List.of(parts.state().describe());
   }
 }

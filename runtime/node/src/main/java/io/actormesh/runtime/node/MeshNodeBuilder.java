@@ -30,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A builder that configures and starts a {@link MeshNode}. Not thread-safe. */
@@ -440,5 +441,15 @@ public final class MeshNodeBuilder {
   MeshNodeBuilder observer(Consumer<String> listener) {
     observer = listener;
     return this;
+  }
+
+  /**
+   * Returns whether the node exposes a service or has Pekko HTTP routes.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean hasRoutes() {
+    return !exposed.isEmpty() || !httpRoutes.isEmpty();
   }
 }

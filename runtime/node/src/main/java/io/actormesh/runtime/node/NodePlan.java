@@ -9,6 +9,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PekkoAliases;
 import io.actormesh.runtime.config.PekkoAssumptions;
 import io.actormesh.runtime.config.PekkoOverrides;
+import io.actormesh.runtime.config.SpringFiles;
 import io.actormesh.runtime.contract.FieldPath;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.durable.StoredState;
@@ -86,6 +87,7 @@ record NodePlan(
     NodeSettings settings = loaded.settings();
     Config application = loaded.config();
     OptionalModule.check(settings, findings);
+    findings.addAll(SpringFiles.check(withDefaults, NodePlan.class.getClassLoader()));
     PekkoAssumptions.check(Version.current(), NodePlan.class.getClassLoader())
         .ifPresent(findings::add);
     findings.addAll(PekkoOverrides.checkTls(settings, application));

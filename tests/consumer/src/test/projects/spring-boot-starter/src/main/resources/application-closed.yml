@@ -1,0 +1,1 @@
+actormesh.services.greeter.access.default: deny
