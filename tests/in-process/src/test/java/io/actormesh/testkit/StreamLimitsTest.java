@@ -259,7 +259,7 @@ class StreamLimitsTest {
 
     Draining failure = failureOf(running, Draining.class);
     assertThat(failure.started()).isEqualTo(Started.YES);
-    assertThat(EndlessStreams.TERMINATED).hasValue(1);
+    await().untilAsserted(() -> assertThat(EndlessStreams.TERMINATED).hasValue(1));
     serving
         .host(EndlessStreams.CONTRACT, EndlessStreams::create)
         .toCompletableFuture()

@@ -14,7 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class PekkoAssumptions {
-  private static final String TESTED_VERSION = "1.2.1";
+  private static final String DEFAULT_VERSION = "1.2.1";
+  private static final List<String> TESTED_VERSIONS = List.of(DEFAULT_VERSION, "1.7.0");
 
   /**
    * Each line is a class name below {@code org.apache.pekko}, followed by parts of member names.
@@ -52,9 +53,9 @@ public final class PekkoAssumptions {
 
   private PekkoAssumptions() {}
 
-  /** Returns a warning for any version but the tested one, for which the build checks the list. */
+  /** Returns a warning for any version but the tested ones. */
   public static Optional<Finding> check(String version, ClassLoader loader) {
-    if (version.equals(TESTED_VERSION)) {
+    if (TESTED_VERSIONS.contains(version)) {
       return Optional.empty();
     }
     boolean persistence =
@@ -70,7 +71,7 @@ public final class PekkoAssumptions {
             "pekko.version",
             "class path",
             "Pekko " + version + " " + problem,
-            "Import io.actormesh:actormesh-bom, which selects Pekko " + TESTED_VERSION + "."));
+            "Import io.actormesh:actormesh-bom, which selects Pekko " + DEFAULT_VERSION + "."));
   }
 
   private static List<String> findMissing(String assumptions, ClassLoader loader) {
