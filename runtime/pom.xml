@@ -31,6 +31,8 @@
     <module>testkit</module>
     <module>state</module>
     <module>grpc</module>
+    <module>validation</module>
+    <module>spring-boot</module>
   </modules>
 
   <properties>

@@ -129,6 +129,16 @@
       </dependency>
       <dependency>
         <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-validation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
         <artifactId>actormesh-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -32,6 +32,7 @@ final class CallFactory<C> {
   private final PublishedPolicy policy;
   private final ClientEnvironment environment;
   private final CallSettingsResolver resolver;
+  final CallValidation<C> validation;
 
   CallFactory(
       ServiceContract<C> contract,
@@ -40,6 +41,7 @@ final class CallFactory<C> {
       ClientEnvironment environment) {
     this.contract = contract;
     this.targets = targets;
+    this.validation = new CallValidation<>(contract);
     this.policy = policy;
     this.environment = environment;
     this.resolver = new CallSettingsResolver(environment);

@@ -239,7 +239,15 @@ final class RoutedClient<C> implements ServiceClient<C> {
           }
           complete(call, future, outcome, inline || options.inline(), asStatus);
         };
-    Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
+    // The ingress checks each element as it decodes it.
+    C checked =
+        options.route() == null
+            ? callFactory.validation.withCheckedElements(operation, message)
+            : message;
+    Call<C> call = callFactory.call(path, operation, checked, defaults, options, listener);
+    if (callFactory.validation.rejects(call)) {
+      return future;
+    }
     callFactory.identify(call, defaults, options);
     future.onCancel(() -> cancel(call));
     path.start(call);

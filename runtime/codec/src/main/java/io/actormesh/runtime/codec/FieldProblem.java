@@ -134,7 +134,7 @@ public final class FieldProblem extends RuntimeException {
    * Quotes an untrusted name for use in a message. The name is truncated and escaped as in a
    * normalized JSON path (RFC 9535), so it cannot close the quotes or inject a line break.
    */
-  static String quote(String name) {
+  public static String quote(String name) {
     return "'" + sanitize(name) + "'";
   }
 
@@ -176,7 +176,8 @@ public final class FieldProblem extends RuntimeException {
         thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage());
   }
 
-  private static String oneLine(String message) {
+  /** Returns a message without control characters, and truncates it if it is long. */
+  public static String oneLine(String message) {
     String result = message.replaceAll("\\p{Cntrl}+", " ");
     return result.length() <= MAX_REASON_LENGTH
         ? result

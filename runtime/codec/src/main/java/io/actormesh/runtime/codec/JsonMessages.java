@@ -38,7 +38,8 @@ public final class JsonMessages {
       JsonParameters parameters,
       @Nullable JacksonValue reply,
       @Nullable JacksonValue replyElement,
-      @Nullable JacksonValue argumentElement) {}
+      @Nullable JacksonValue argumentElement,
+      MessageValidator.Check elementCheck) {}
 
   /** Creates an instance. The codecs of each operation are built on first use. */
   public JsonMessages() {}
@@ -185,7 +186,7 @@ public final class JsonMessages {
       if (in.nextToken() != null) {
         throw FieldProblem.unreadable("unexpected trailing content after the JSON value");
       }
-      return element;
+      return codecsFor(operation).elementCheck().require(element);
     } catch (IOException | RuntimeException thrown) {
       throw toJsonProblem(thrown);
     }
@@ -234,7 +235,8 @@ public final class JsonMessages {
         new JsonParameters(message.mapping()),
         operation.reply().map(replies::of).orElse(null),
         operation.replyElement().map(replies::of).orElse(null),
-        operation.argumentElement().map(requests::of).orElse(null));
+        operation.argumentElement().map(requests::of).orElse(null),
+        operation.argumentElement().flatMap(MessageValidator::of).orElse(any -> null));
   }
 
   private static <C> C create(

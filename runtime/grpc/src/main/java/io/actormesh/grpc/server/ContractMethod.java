@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.grpc.schema.MethodSchema;
 import io.actormesh.grpc.schema.ServiceSchema;
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
@@ -38,12 +40,15 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   private final MethodSchema<C> method;
   private final Operation<C> operation;
   private final MethodRoutes<C> routes;
+  private final MessageValidator.Check elementCheck;
 
   ContractMethod(ServiceSchema<C> service, MethodSchema<C> method, MethodRoutes<C> routes) {
     this.routes = routes;
     this.service = service;
     this.method = method;
     this.operation = method.operation();
+    this.elementCheck =
+        operation.argumentElement().flatMap(MessageValidator::of).orElse(any -> null);
   }
 
   @Override
@@ -167,8 +172,9 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
 
   private Object decodeElement(GrpcMessage message) {
     try {
-      return method.decodeElement(message.bytes(), message.offset(), message.length());
-    } catch (CodecException invalid) {
+      return elementCheck.require(
+          method.decodeElement(message.bytes(), message.offset(), message.length()));
+    } catch (CodecException | FieldProblem invalid) {
       throw Problems.badRequest(String.valueOf(invalid.getMessage()));
     }
   }

@@ -5,7 +5,9 @@ import io.actormesh.runtime.client.evidence.EvidenceExchange;
 import io.actormesh.runtime.client.quota.QuotaExchange;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.ContractSelfCheck;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.RoundTripWarnings;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.SettingsCheck;
@@ -35,6 +37,7 @@ final class CallFeature implements Feature {
     for (ServiceContract<?> contract : plan.contracts().values()) {
       selfCheck(contract, policies, findings);
       KeyFindings.check(contract, policies, findings);
+      checkConstraints(contract, findings);
     }
     Set<String> known = new TreeSet<>(plan.contracts().keySet());
     known.addAll(ExternalSettings.configured(plan.application().getConfig("actormesh.external")));
@@ -109,5 +112,16 @@ final class CallFeature implements Feature {
               problem,
               "Change the type of the field, or use a different codec for the service."));
     }
+  }
+
+  private static void checkConstraints(ServiceContract<?> contract, Findings findings) {
+    boolean installed = MessageValidator.INSTALLED.isPresent();
+    contract.operations().stream()
+        .flatMap(operation -> DeclaredConstraints.unenforced(operation, installed).stream())
+        .distinct()
+        .forEach(
+            each ->
+                findings.add(
+                    Finding.warning(contract.name(), "contract", each.problem(), each.fix())));
   }
 }

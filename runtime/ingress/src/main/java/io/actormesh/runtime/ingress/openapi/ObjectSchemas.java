@@ -2,7 +2,9 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.mapping.Conversion;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ReachableShapes;
@@ -31,6 +33,7 @@ final class ObjectSchemas {
   // These are classes rather than shapes, because contracts that share a class share its schema.
   private final Set<Class<?>> inRequests = new HashSet<>();
   private final Set<Class<?>> inReplies = new HashSet<>();
+  private final Set<Class<?>> validated = new HashSet<>();
 
   /** The directions that a schema describes. */
   private record Use(boolean requests, boolean replies) {}
@@ -42,6 +45,12 @@ final class ObjectSchemas {
 
   void declare(List<Operation<?>> operations) {
     operations.forEach(reachable::add);
+    if (MessageValidator.INSTALLED.isPresent()) {
+      operations.forEach(
+          operation ->
+              DeclaredConstraints.validated(operation)
+                  .forEach(shape -> validated.add(shape.rawType())));
+    }
     reachable.inRequests().forEach(shape -> inRequests.add(shape.rawType()));
     reachable.inReplies().forEach(shape -> inReplies.add(shape.rawType()));
   }
@@ -115,7 +124,8 @@ final class ObjectSchemas {
     byName.forEach(
         (name, variants) -> {
           properties.set(name, property(shape, variants));
-          if ((!use.requests() || variants.stream().anyMatch(JsonField::required))
+          if ((!use.requests()
+                  || variants.stream().anyMatch(f -> f.required() || mustBeSet(shape, f)))
               && (!use.replies() || variants.stream().anyMatch(f -> isAlwaysWritten(shape, f)))) {
             required.add(name);
           }
@@ -143,11 +153,27 @@ final class ObjectSchemas {
     Shape shape = field.shape();
     boolean nullable =
         canBeNull(owner, field)
+            && !mustBeSet(owner, field)
             && !shape.rawType().isPrimitive()
             && !(shape instanceof Shape.Items || shape instanceof Shape.Entries);
-    return nullable && !(shape instanceof Shape.Maybe)
-        ? Schemas.orNull(schemas.of(shape))
-        : schemas.of(shape);
+    ObjectNode schema = constrain(schemas.of(shape), owner, field);
+    return nullable && !(shape instanceof Shape.Maybe) ? Schemas.orNull(schema) : schema;
+  }
+
+  /** Returns the schema of a field with the constraints that are enforced. */
+  ObjectNode constrain(ObjectNode schema, CompositeShape owner, JsonField field) {
+    if (isValidated(owner, field)) {
+      ConstraintSchemas.apply(schema, owner, field.component());
+    }
+    return schema;
+  }
+
+  private boolean mustBeSet(CompositeShape owner, JsonField field) {
+    return isValidated(owner, field) && ConstraintSchemas.isRequired(owner, field.component());
+  }
+
+  private boolean isValidated(CompositeShape owner, JsonField field) {
+    return field.component() != JsonField.COMPUTED && validated.contains(owner.rawType());
   }
 
   private static boolean canBeNull(CompositeShape owner, JsonField field) {

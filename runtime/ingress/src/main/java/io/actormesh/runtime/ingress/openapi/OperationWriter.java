@@ -144,7 +144,7 @@ final class OperationWriter {
     JsonField field = field(route, component.name());
     ObjectNode parameter = JsonTrees.object("name", field.name());
     Schemas.withDescription(parameter, docs.of(route.operation().messageType(), component.name()));
-    parameter.set("schema", schemas.ofParameter(component.shape()));
+    parameter.set("schema", schemas.ofParameter(route.operation().message(), component.name()));
     example
         .filter(message -> field.inRequests())
         .map(message -> message.get(field.name()))

@@ -197,4 +197,10 @@ final class Schemas {
   private static String toPascalCase(String kebab) {
     return WORD.matcher(kebab).replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
   }
+
+  /** Returns the schema of a parameter that sets a component of a message. */
+  ObjectNode ofParameter(CompositeShape message, String component) {
+    JsonField field = field(message, component);
+    return objects.constrain(ofParameter(field.shape()), message, field);
+  }
 }

@@ -1,0 +1,59 @@
+package io.actormesh.runtime.client;
+
+import io.actormesh.runtime.codec.MessageValidator;
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.Started;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The constraints of a service's messages, which the calling node enforces. Immutable. */
+final class CallValidation<C> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CallValidation.class);
+
+  private final Map<Operation<C>, MessageValidator.Check> messages = new HashMap<>();
+  private final Map<Operation<C>, MessageValidator.Check> elements = new HashMap<>();
+
+  CallValidation(ServiceContract<C> contract) {
+    for (Operation<C> operation : contract.operations()) {
+      MessageValidator.of(operation.message()).ifPresent(check -> messages.put(operation, check));
+      operation
+          .argumentElement()
+          .flatMap(MessageValidator::of)
+          .ifPresent(check -> elements.put(operation, check));
+    }
+  }
+
+  /** Returns a message whose streamed argument fails at its first invalid element. */
+  C withCheckedElements(Operation<C> operation, C message) {
+    MessageValidator.Check check = elements.get(operation);
+    Source<Object, NotUsed> stream = check == null ? null : operation.argument(message);
+    return check == null || stream == null
+        ? message
+        : operation.withArgument(message, stream.map(check::require));
+  }
+
+  /** Fails a call whose message is invalid, and returns whether it did. */
+  boolean rejects(Call<C> call) {
+    MessageValidator.Check check = messages.get(call.target.operation());
+    if (check == null) {
+      return false;
+    }
+    try {
+      String violations = check.violations(call.message);
+      if (violations != null) {
+        call.fail(FailureCode.BAD_REQUEST, Started.NO, violations, null);
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      LOG.debug("Failed to validate a message for {}", call.target.path(), e);
+      call.fail(FailureCode.INTERNAL, Started.NO, "Failed to validate the message: " + e, null);
+    }
+    return call.isCompleted();
+  }
+}

@@ -1,0 +1,187 @@
+package io.actormesh.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.Empty;
+import io.actormesh.grpc.client.GrpcClient;
+import io.actormesh.grpc.client.GrpcMethod;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
+import io.actormesh.runtime.codec.mapping.MappingProblem;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.InvalidRequest;
+import io.actormesh.testkit.MeshCluster;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class BeanValidationTest {
+
+  record Line(
+      @NotBlank String name, @JsonProperty("qty") @Positive int quantity, @Email String mail) {}
+
+  public static final class Bean {
+    @NotNull public String owner;
+  }
+
+  sealed interface Command {}
+
+  record Order(List<@Valid Line> lines, ActorRef<String> replyTo) implements Command {}
+
+  record Own(@Valid Bean bean, ActorRef<String> replyTo) implements Command {}
+
+  record Page(@Min(1) int size, ActorRef<String> replyTo) implements Command {}
+
+  record Upload(Source<Line, NotUsed> lines, ActorRef<String> replyTo) implements Command {}
+
+  record Unchecked(Line line) implements Command {}
+
+  private static final ServiceContract<Command> CONTRACT =
+      ServiceContract.of("orders", Command.class);
+  private static final String INVALID = "{\"name\":\"\",\"qty\":-5,\"mail\":\"x\"}";
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static MeshCluster mesh;
+
+  @BeforeAll
+  static void start() {
+    mesh =
+        MeshCluster.builder()
+            .nodes(1)
+            .each(
+                (node, index) ->
+                    node.host(CONTRACT, BeanValidationTest::service)
+                        .expose(CONTRACT, http -> http.get("/pages/{size}", Page.class)))
+            .start();
+  }
+
+  @AfterAll
+  static void stop() {
+    mesh.close();
+  }
+
+  private static Behavior<Command> service() {
+    return Behaviors.receive(
+        (actor, message) -> {
+          if (message instanceof Order order) {
+            order.replyTo().tell("ok");
+          } else if (message instanceof Upload upload) {
+            var unused =
+                upload.lines().run(actor.getSystem()).thenRun(() -> upload.replyTo().tell("ok"));
+          }
+          return Behaviors.same();
+        });
+  }
+
+  private static String post(String operation, String type, String body) throws Exception {
+    var response =
+        HTTP.send(
+            HttpRequest.newBuilder(mesh.uri("/orders/" + operation))
+                .header("Content-Type", "application/" + type)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    return response.statusCode() + " " + response.body();
+  }
+
+  @Test
+  void violationsGive400WithTheJsonNames() throws Exception {
+    assertThat(post("order", "json", "{\"lines\":[" + INVALID + "]}"))
+        .startsWith("400")
+        .contains("lines[0].name: ", "lines[0].qty: ", "lines[0].mail: ");
+    assertThat(post("own", "json", "{\"bean\":{}}")).startsWith("400").contains("bean.owner: ");
+    assertThat(post("order", "json", "{\"lines\":[{\"name\":\"a\",\"qty\":1,\"mail\":\"a@b\"}]}"))
+        .startsWith("200");
+  }
+
+  @Test
+  void manyViolationsEndTheValidation() throws Exception {
+    String lines = String.join(",", Collections.nCopies(20_000, INVALID));
+    assertThat(post("order", "json", "{\"lines\":[" + lines + "]}"))
+        .startsWith("400")
+        .containsOnlyOnce("lines[");
+  }
+
+  @Test
+  void streamElementsAreValidated() throws Exception {
+    assertThat(post("upload", "x-ndjson", INVALID + "\n")).startsWith("400").contains("qty: ");
+  }
+
+  @Test
+  void callsWithinTheMeshAreValidated() {
+    assertThat(mesh.client(CONTRACT).<String>ask(replyTo -> new Page(0, replyTo)))
+        .failsWithin(Duration.ofSeconds(20))
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOf(InvalidRequest.class)
+        .withMessageContaining("size: ");
+  }
+
+  @Test
+  void violationGivesInvalidArgumentOverGrpc() {
+    String config =
+        "actormesh.external.remote.endpoints = [{ address = \""
+            + mesh.uri("/").getAuthority()
+            + "\" }]";
+    try (MeshCluster caller = MeshCluster.builder().nodes(1).config(config).start()) {
+      assertThat(
+              GrpcClient.of(caller.external("remote"))
+                  .call(
+                      GrpcMethod.of("orders.v1.Orders/Page", Empty.parser()),
+                      Empty.getDefaultInstance()))
+          .failsWithin(Duration.ofSeconds(20))
+          .withThrowableThat()
+          .withMessageContainingAll("INVALID_ARGUMENT", "size: ");
+    }
+  }
+
+  @Test
+  void openApiHasTheConstraints() throws Exception {
+    JsonNode api =
+        new ObjectMapper()
+            .readTree(
+                HTTP.send(
+                        HttpRequest.newBuilder(mesh.uri("/openapi.json")).build(),
+                        HttpResponse.BodyHandlers.ofString())
+                    .body());
+    assertThat(api.at("/components/schemas/Line").toString())
+        .contains("\"minLength\":1", "\"exclusiveMinimum\":0", "\"format\":\"email\"");
+    assertThat(api.at("/components/schemas/Bean/required/0").asText()).isEqualTo("owner");
+    assertThat(api.at("/paths/~1pages~1{size}/get/parameters/0/schema/minimum").asInt())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void constraintsWithoutEffectAreReported() {
+    assertThat(fixes("order", true)).isEmpty();
+    assertThat(fixes("order", false)).contains("actormesh-validation");
+    assertThat(fixes("unchecked", true)).contains("@Valid");
+  }
+
+  private static String fixes(String operation, boolean installed) {
+    return DeclaredConstraints.unenforced(CONTRACT.operation(operation).orElseThrow(), installed)
+        .stream()
+        .map(MappingProblem::fix)
+        .collect(Collectors.joining());
+  }
+}
