@@ -27,8 +27,13 @@ class StartLogTest {
     JvmNode node = mesh.start(List.of(twoCores)).get(0);
     await().until(() -> node.log().contains("is ready"));
 
-    // Ignore JVM pause warnings, which are legitimate on a busy machine.
-    List<String> log = node.log().lines().filter(line -> !line.contains("JVM paused")).toList();
+    // Ignore JVM pause warnings, which are legitimate on a busy machine, and Pekko's warning
+    // about the mixed versions that build-config/test-with can select.
+    List<String> log =
+        node.log()
+            .lines()
+            .filter(line -> !line.matches(".*(JVM paused|ManifestInfo|JDK_JAVA_OPTIONS).*"))
+            .toList();
     assertThat(log).hasSizeLessThan(15).noneMatch(line -> line.matches(".* (WARN|ERROR) .*"));
   }
 }

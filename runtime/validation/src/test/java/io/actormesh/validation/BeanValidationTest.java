@@ -40,6 +40,7 @@ class BeanValidationTest {
   record Line(
       @NotBlank String name, @JsonProperty("qty") @Positive int quantity, @Email String mail) {}
 
+  @SuppressWarnings("NullAway.Init") // The test omits the field.
   public static final class Bean {
     @NotNull public String owner;
   }

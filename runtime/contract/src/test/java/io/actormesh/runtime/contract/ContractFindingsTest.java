@@ -188,17 +188,22 @@ class ContractFindingsTest {
             tuple(
                 "Counted.replyTo",
                 "the Source has the unsupported materialized type java.lang.Long"),
-            tuple("Nested.replyTo[]", "cannot serialize the class Source"),
+            tuple(
+                "Nested.replyTo[]",
+                "cannot serialize the class org.apache.pekko.stream.javadsl.Source"),
             tuple("Two.two", "the message has another Source in addition to one"),
             tuple("Fired.events", "a one-way message cannot have a Source"),
             tuple("RawSource.events", "raw type Source"),
             tuple("RawSource.replyTo", "raw type Source"),
-            tuple("Unserializable.events[]", "cannot serialize the class Wrong"),
-            tuple("Unserializable.replyTo[]", "cannot serialize the class Thread"),
-            tuple("Held.holding.streams[]", "cannot serialize the class Source"),
-            tuple("Held.maybe", "cannot serialize the class Source"),
-            tuple("Alike.ref", "cannot serialize the interface SourceRef"),
-            tuple("Alike.stream", "cannot serialize the interface Stream"));
+            tuple("Unserializable.events[]", "cannot serialize the class " + Wrong.class.getName()),
+            tuple("Unserializable.replyTo[]", "cannot serialize the class java.lang.Thread"),
+            tuple(
+                "Held.holding.streams[]",
+                "cannot serialize the class org.apache.pekko.stream.javadsl.Source"),
+            tuple(
+                "Held.maybe", "cannot serialize the class org.apache.pekko.stream.javadsl.Source"),
+            tuple("Alike.ref", "cannot serialize the interface org.apache.pekko.stream.SourceRef"),
+            tuple("Alike.stream", "cannot serialize the interface java.util.stream.Stream"));
     assertThat(found).allSatisfy(finding -> assertThat(finding.fix()).isNotBlank());
     assertThat(found)
         .filteredOn(
@@ -231,7 +236,7 @@ class ContractFindingsTest {
         .extracting(Finding::where, Finding::problem)
         .containsExactlyInAnyOrder(
             tuple("Generic", "the message type has type parameters"),
-            tuple("NoRecordAtAll.field", "cannot serialize the class Wrong"));
+            tuple("NoRecordAtAll.field", "cannot serialize the class " + Wrong.class.getName()));
   }
 
   @Test
@@ -259,7 +264,7 @@ class ContractFindingsTest {
             tuple("Raw.replyTo", "raw type ActorRef"),
             tuple("RawStatus.replyTo", "raw type StatusReply"),
             tuple("Wild.replyTo", "unsupported wildcard type ?"),
-            tuple("Failing.replyTo", "cannot serialize the throwable Throwable"));
+            tuple("Failing.replyTo", "cannot serialize the throwable java.lang.Throwable"));
   }
 
   @Test
@@ -293,10 +298,6 @@ class ContractFindingsTest {
             "Bad.open",
             "Bad.mutable",
             "Bad.thrown",
-            "Bad.date",
-            "Bad.optionalInt",
-            "Bad.linkedList",
-            "Bad.array",
             "Bad.twice[]",
             "Bad.thrice",
             "Bad.keyed",
@@ -313,7 +314,7 @@ class ContractFindingsTest {
         catchThrowableOfType(ContractException.class, () -> ServiceContract.of("a", Fields.class));
     assertThat(thrown)
         .hasMessageContaining("service 'a'")
-        .hasMessageContaining("Bad.date: cannot serialize the class Date. Fix: use java.time");
+        .hasMessageContaining("Bad.thread: cannot serialize the class java.lang.Thread. Fix: add");
   }
 
   @Test

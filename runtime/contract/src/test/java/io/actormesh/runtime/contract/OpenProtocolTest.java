@@ -184,7 +184,10 @@ class OpenProtocolTest {
             "Adapter.result", "Carries.value", "Carries.listeners[]<>", "Converted", "Hiding.size");
     assertThat(thrown)
         .hasMessageContainingAll(
-            "internal(Adapter.class)", "including(", "excludeFromReferences(", "-parameters");
+            "internal(Adapter.class)",
+            "including(",
+            "excludeFromReferences(",
+            "name and type of a field");
   }
 
   @Test

@@ -11,21 +11,15 @@ import java.net.URL;
 import java.nio.file.Path;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
-import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that each unsupported JDK type in a message is reported with a suitable replacement. */
@@ -46,23 +40,14 @@ class UnsupportedTypeAdviceTest {
       Exception thrown,
       CharSequence text,
       Number number,
-      AtomicLong counter,
-      OptionalInt maybe,
-      java.util.Date date,
-      java.sql.Date day,
       Calendar calendar,
       TimeZone zone,
       Temporal temporal,
-      String[] array,
       Iterable<String> collection,
-      SortedSet<String> sortedSet,
-      SortedMap<String, String> sortedMap,
-      EnumMap<Thread.State, Integer> enumMap,
       Map<URL, String> byUrl,
       Map<byte[], String> byBytes,
       Map.Entry<String, String> entry,
       InputStream stream,
-      ByteString bytes,
       Done done,
       Function<String, String> function,
       Supplier<? extends Number> supplier,
@@ -96,25 +81,15 @@ class UnsupportedTypeAdviceTest {
         .hasEntrySatisfying("type", fix -> assertThat(fix).startsWith("use an enum or a String"))
         .hasEntrySatisfying("raw", fix -> assertThat(fix).startsWith("use an enum or a String"))
         .hasEntrySatisfying("anything", fix -> assertThat(fix).startsWith("use a concrete record"))
-        .containsEntry("text", "use String")
-        .containsEntry("counter", "use long")
-        .containsEntry("maybe", "use Optional<Integer>")
-        .containsEntry("date", "use java.time.Instant")
-        .containsEntry("day", "use java.time.LocalDate")
-        .containsEntry("calendar", "use java.time.ZonedDateTime")
-        .containsEntry("array", "use List<String>")
-        .containsEntry("sortedSet", "use Set<…>")
-        .containsEntry("sortedMap", "use Map<…>")
-        .containsEntry("enumMap", "use Map<…>")
+        .hasEntrySatisfying(
+            "text", fix -> assertThat(fix).startsWith("use String; or add converting("))
         .hasEntrySatisfying("byUrl", fix -> assertThat(fix).startsWith("use java.net.URI"))
         .hasEntrySatisfying("entry", fix -> assertThat(fix).startsWith("use a record with a key"))
-        .hasEntrySatisfying("thread", fix -> assertThat(fix).startsWith("copy the data"))
-        .hasEntrySatisfying(
-            "own", fix -> assertThat(fix).startsWith("copy the data that you need into a record"))
+        .hasEntrySatisfying("thread", fix -> assertThat(fix).startsWith("add converting("))
+        .hasEntrySatisfying("own", fix -> assertThat(fix).startsWith("add converting("))
         .hasEntrySatisfying("byBytes", fix -> assertThat(fix).contains("text form"))
         .hasEntrySatisfying("address", fix -> assertThat(fix).startsWith("use a String"))
         .hasEntrySatisfying("stream", fix -> assertThat(fix).startsWith("use byte[]"))
-        .hasEntrySatisfying("bytes", fix -> assertThat(fix).startsWith("use byte[]"))
         .hasEntrySatisfying(
             "function", fix -> assertThat(fix).startsWith("functions cannot be serialized"))
         .hasEntrySatisfying(

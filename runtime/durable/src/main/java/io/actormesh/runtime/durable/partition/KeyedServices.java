@@ -174,7 +174,12 @@ public final class KeyedServices {
         .thenCompose(
             prepared ->
                 consumers.onServiceStarting(
-                    definition, ownership, persistence.health().database(), publish::get))
+                    definition,
+                    ownership,
+                    persistence.health().database(),
+                    () -> {
+                      var unused = publish.get();
+                    }))
         .thenCompose(prepared -> deduplication.prepare(contract, factory(name, definition.probe())))
         .thenCompose(
             deduplicated ->
