@@ -102,7 +102,7 @@ class SpringBootTest {
       await()
           .atMost(Duration.ofSeconds(30))
           .untilAsserted(
-              () -> assertThat(get(url + "/actuator/metrics/actormesh.calls")).contains("greeter"));
+              () -> assertThat(get(url + "/actuator/metrics/mesh.calls")).contains("greeter"));
       assertThat(shop.output()).doesNotContain("does not read");
     }
   }
