@@ -702,6 +702,7 @@
               <!-- The packages that contain API. ApiBoundaryTest compares this list with the annotations. -->
               <sourceFileIncludes>
                 <include>io/actormesh/grpc/client/*.java</include>
+                <include>io/actormesh/grpc/proto/*.java</include>
                 <include>io/actormesh/grpc/testkit/*.java</include>
                 <include>io/actormesh/membership/*.java</include>
                 <include>io/actormesh/router/*.java</include>
@@ -725,6 +726,7 @@
                 <include>io/actormesh/runtime/policy/*.java</include>
                 <include>io/actormesh/runtime/reminder/*.java</include>
                 <include>io/actormesh/runtime/view/*.java</include>
+                <include>io/actormesh/spring/*.java</include>
                 <include>io/actormesh/testkit/*.java</include>
                 <include>io/actormesh/testkit/jvm/*.java</include>
                 <include>io/actormesh/throttle/*.java</include>
