@@ -18,8 +18,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class SpringFiles {
 
-  /** The origin of the defaults that the starter adds to a configuration. */
-  public static final String STARTER_ORIGIN = "Spring Boot starter";
+  /** The key with which the starter marks a configuration. */
+  public static final String STARTER_KEY = "spring.mesh-starter";
 
   private static final Pattern MESH_KEY = Pattern.compile("(?m)^(actormesh|pekko)[.:]");
 
@@ -28,14 +28,7 @@ public final class SpringFiles {
   /** Returns a warning for each file whose settings have not reached the configuration. */
   public static List<Finding> check(Config application, ClassLoader loader) {
     return Stream.of("application.yml", "application.yaml", "config/application.yml")
-        .filter(
-            name ->
-                hasMeshKeys(loader, name)
-                    && !application
-                        .getValue("actormesh")
-                        .origin()
-                        .description()
-                        .contains(STARTER_ORIGIN))
+        .filter(name -> hasMeshKeys(loader, name) && !application.hasPath(STARTER_KEY))
         .map(
             name ->
                 Finding.warning(

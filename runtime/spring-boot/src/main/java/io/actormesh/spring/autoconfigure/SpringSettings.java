@@ -1,10 +1,7 @@
 package io.actormesh.spring.autoconfigure;
 
-import static java.util.Objects.requireNonNullElse;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -65,9 +62,11 @@ final class SpringSettings {
             "actormesh.ingress.port",
             needsIngress ? INGRESS_PORT : "",
             "pekko.coordinated-shutdown.run-by-jvm-shutdown-hook",
-            false);
+            false,
+            SpringFiles.STARTER_KEY,
+            true);
     return ConfigFactory.load(
-        application.withFallback(ConfigFactory.parseMap(defaults, SpringFiles.STARTER_ORIGIN)));
+        application.withFallback(ConfigFactory.parseMap(defaults, "Spring Boot starter")));
   }
 
   /** Omits {@code application.properties}, whose lists and placeholders only Spring understands. */
@@ -86,11 +85,7 @@ final class SpringSettings {
           source instanceof SystemEnvironmentPropertySource ? nameOfVariable(property) : property;
       List<Object> path = parse(name);
       if (path.size() > 1 && sections.contains(path.get(0).toString())) {
-        put(
-            root,
-            path,
-            value(path, requireNonNullElse(environment.getProperty(property), "")),
-            name);
+        put(root, path, value(path, property), name);
       }
     }
     return ((ConfigObject) ConfigValueFactory.fromAnyRef(withLists(root), source.getName()))
@@ -140,14 +135,31 @@ final class SpringSettings {
         .toList();
   }
 
-  /** Spring writes a list as comma-separated text, and an empty list as an empty string. */
-  private Object value(List<Object> path, String text) {
+  /** Returns the value of a property as the type that the setting's default has. */
+  private Object value(List<Object> path, String property) {
     String key =
         ConfigUtil.joinPath(path.stream().map(String::valueOf).toList())
             .replaceFirst("^(actormesh\\.(services|external))\\.[^.]+", "$1.default");
-    return reference.hasPath(key) && reference.getValue(key) instanceof ConfigList
-        ? Stream.of(text.split(",", -1)).map(String::strip).filter(each -> !each.isEmpty()).toList()
-        : text;
+    Object expected = reference.hasPath(key) ? reference.getAnyRef(key) : null;
+    Object parsed = environment.getProperty(property, Object.class, "");
+    if (parsed instanceof Double
+        && key.matches("actormesh\\.node\\..*|.*\\.(password|token|app-version)")) {
+      throw new IllegalArgumentException(
+          property
+              + ": YAML has read the value as a number, which turns 1.10 into 1.1. Put it in"
+              + " quotes");
+    }
+    // YAML reads OFF as a boolean, even if it is a log level.
+    if (parsed instanceof Boolean flag && expected instanceof String) {
+      return flag ? "on" : "off";
+    }
+    // Spring writes a list as comma-separated text, and an empty list as an empty string.
+    return expected instanceof List
+        ? Stream.of(parsed.toString().split(",", -1))
+            .map(String::strip)
+            .filter(each -> !each.isEmpty())
+            .toList()
+        : parsed.toString();
   }
 
   @SuppressWarnings("unchecked") // This method creates all maps of the tree.

@@ -1,6 +1,7 @@
 package io.actormesh.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -78,5 +79,14 @@ class SpringSettingsTest {
       assertThat(SpringFiles.check(ConfigFactory.load(), loader)).hasSize(1);
       assertThat(SpringFiles.check(load(), loader)).isEmpty();
     }
+  }
+
+  @Test
+  void valuesThatYamlConvertsAreRestoredOrRejected() {
+    Config config = load(new MapPropertySource("file", Map.of("pekko.loglevel", false)));
+    assertThat(config.getString("pekko.loglevel")).isEqualTo("off");
+    assertThatThrownBy(
+            () -> load(new MapPropertySource("file", Map.of("actormesh.node.version", 1.10))))
+        .hasMessageContainingAll("actormesh.node.version", "quotes");
   }
 }
