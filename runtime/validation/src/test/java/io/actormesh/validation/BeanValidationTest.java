@@ -55,7 +55,9 @@ class BeanValidationTest {
 
   record Upload(Source<Line, NotUsed> lines, ActorRef<String> replyTo) implements Command {}
 
-  record Unchecked(Line line) implements Command {}
+  record Unchecked(@Valid Line checked, Line line) implements Command {}
+
+  record Opaque(@NotBlank Empty value) implements Command {}
 
   private static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("orders", Command.class);
@@ -177,6 +179,7 @@ class BeanValidationTest {
     assertThat(fixes("order", true)).isEmpty();
     assertThat(fixes("order", false)).contains("actormesh-validation");
     assertThat(fixes("unchecked", true)).contains("@Valid");
+    assertThat(fixes("opaque", true)).contains("ConstraintValidator");
   }
 
   private static String fixes(String operation, boolean installed) {

@@ -13,9 +13,13 @@ import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -96,6 +100,14 @@ public final class DeclaredConstraints {
             .flatMap(DeclaredConstraints::unrepeated)
             .filter(each -> isConstraint(each, JAKARTA) || isConstraint(each, JAVAX))
             .toList();
+    for (int i = 0; installed && i < shape.components().size(); i++) {
+      if (isOpaque(shape, i)) {
+        return Optional.of(
+            "The provider does not know the type of "
+                + shape.components().get(i).name()
+                + ". Use a JDK type, or register a ConstraintValidator or ValueExtractor for it");
+      }
+    }
     if (all.isEmpty()) {
       return Optional.empty();
     }
@@ -105,7 +117,7 @@ public final class DeclaredConstraints {
     if (!installed) {
       return Optional.of("Add the dependency io.actormesh:actormesh-validation");
     }
-    if (!validated(operation).contains(shape)) {
+    if (!validated(operation).contains(shape) || isSkipped(operation, shape)) {
       return Optional.of(
           "Annotate the fields that lead to it from " + operation.message() + " with @Valid");
     }
@@ -113,6 +125,48 @@ public final class DeclaredConstraints {
         ? Optional.empty()
         : Optional.of(
             "Put them on fields or getters (in Kotlin, with @field:), and in the default group");
+  }
+
+  /**
+   * Returns whether a field without {@code Valid} leads to a type, even if another field has it.
+   */
+  private static boolean isSkipped(Operation<?> operation, CompositeShape type) {
+    return validated(operation).stream()
+        .anyMatch(
+            owner ->
+                IntStream.range(0, owner.components().size())
+                    .filter(i -> !has(owner, i, "Valid"))
+                    .anyMatch(i -> Shapes.parts(owner.components().get(i).shape()).contains(type)));
+  }
+
+  /** Returns whether a standard annotation is on a converted type that it does not support. */
+  private static boolean isOpaque(CompositeShape owner, int index) {
+    CompositeShape.Component component = owner.components().get(index);
+    Type declared =
+        component.type() instanceof ParameterizedType generic
+            ? generic.getRawType()
+            : component.type();
+    boolean converted =
+        owner.isConverted(index)
+            || (component.shape() instanceof CompositeShape shape && shape.isWrapper());
+    if (!converted
+        || !(declared instanceof Class<?> raw)
+        || raw.isArray()
+        || raw.getName().startsWith("java.")
+        || Collection.class.isAssignableFrom(raw)
+        || Map.class.isAssignableFrom(raw)) {
+      return false;
+    }
+    return has(owner, index, "constraints.(?!NotNull|Null).*")
+        || (has(owner, index, "Valid")
+            && raw.getTypeParameters().length > 0
+            && !Iterable.class.isAssignableFrom(raw));
+  }
+
+  private static boolean has(CompositeShape owner, int component, String namePattern) {
+    return members(owner, component)
+        .flatMap(DeclaredConstraints::annotations)
+        .anyMatch(each -> each.annotationType().getName().matches(JAKARTA + namePattern));
   }
 
   private static Stream<Shape> roots(Operation<?> operation) {
@@ -123,9 +177,7 @@ public final class DeclaredConstraints {
     for (CompositeShape each : objects(shape)) {
       if (found.add(each)) {
         for (int i = 0; i < each.components().size(); i++) {
-          if (members(each, i)
-              .flatMap(DeclaredConstraints::annotations)
-              .anyMatch(it -> it.annotationType().getName().equals(JAKARTA + "Valid"))) {
+          if (has(each, i, "Valid")) {
             cascade(each.components().get(i).shape(), found);
           }
         }
