@@ -20,7 +20,7 @@ class SeparateMeshTest {
       strings = {
         JOURNAL + BOOTSTRAP,
         BOOTSTRAP + "actormesh.state.url = \"jdbc:postgresql://127.0.0.1/shop\"",
-        JOURNAL + "pekko { discovery.method = config, management.http.port = 8558 }",
+        JOURNAL + "pekko.discovery.method = config",
         JOURNAL + "pekko.cluster.seed-nodes = [\"pekko://shop@127.0.0.1:1\"]"
       })
   void unusedFormationSettingsStopANodeWithASharedJournal(String settings) {

@@ -62,13 +62,14 @@ public final class SeparateMeshCheck {
       return Optional.of(PekkoAlias.SEED_NODES);
     }
     // Cluster Bootstrap also works with only the default discovery method.
-    String section =
-        PekkoValues.isSet(application, "pekko.discovery.method")
-            ? "pekko.management."
-            : "pekko.management.cluster.bootstrap.";
+    String lookup = "pekko.discovery.method";
+    String section = "pekko.management.cluster.bootstrap.";
     return application.entrySet().stream()
         .map(Map.Entry::getKey)
-        .filter(key -> key.startsWith(section) && PekkoValues.isSet(application, key))
+        .filter(
+            key ->
+                (key.equals(lookup) || key.startsWith(section))
+                    && PekkoValues.isSet(application, key))
         .sorted()
         .findFirst();
   }
