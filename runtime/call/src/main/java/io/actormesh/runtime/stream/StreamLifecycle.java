@@ -1,6 +1,7 @@
 package io.actormesh.runtime.stream;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import java.util.Optional;
@@ -106,7 +107,8 @@ public final class StreamLifecycle {
 
   /** Reports an exception from the source to the observer, and returns the failure to send. */
   StreamFailure onProducerFailed(Throwable cause) {
-    if (!(cause instanceof StreamFailure)) {
+    StatusError chosen = StatusError.of(cause);
+    if (!(cause instanceof StreamFailure) && (chosen == null || chosen.status().isServerError())) {
       observer.onProducerFailed(cause);
     }
     return StreamFaultMapping.ofProducer(cause);

@@ -17,6 +17,9 @@ import org.apache.pekko.util.ByteString;
 /** Sends the calls of a stub to an external service. */
 record ExternalTransport(ExternalClient service) implements StubTransport {
 
+  /** The size up to which messages are combined while the previous write is in progress. */
+  private static final int MAX_CHUNK_BYTES = 16 * 1024;
+
   @Override
   public Source<byte[], ?> start(StubTransport.Request request) {
     GrpcClient client = GrpcClient.of(service);
@@ -57,6 +60,8 @@ record ExternalTransport(ExternalClient service) implements StubTransport {
       var unused =
           messages
               .map(ExternalTransport::frame)
+              .batchWeighted(
+                  MAX_CHUNK_BYTES, frame -> (long) frame.size(), frame -> frame, ByteString::concat)
               .runWith(Sink.fromSubscriber(GrpcClient.narrow(subscriber)), service.system());
     };
   }
