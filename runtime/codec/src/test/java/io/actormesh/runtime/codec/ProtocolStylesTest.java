@@ -150,10 +150,31 @@ class ProtocolStylesTest {
   }
 
   @Test
+  void recordWithOneScalarIsAMapKey() {
+    record Seat(int number) {}
+    record Show(Map<Seat, String> seats) {}
+    var codec = new StoredCodec(StoredType.of("styles", List.of(Show.class)).get(0).shape());
+    Show show = new Show(Map.of(new Seat(1), "free"));
+    assertThat(codec.decode(codec.encode(show))).isEqualTo(show);
+  }
+
+  @Test
+  void listedClassContributesItsNestedMessages() {
+    assertThat(
+            ServiceContract.builder("styles", Command.class)
+                .including(ListedSubtype.class)
+                .build()
+                .operation("nested"))
+        .isPresent();
+  }
+
+  @Test
   void annotationListsSubtypes() {
     assertThat(ServiceContract.of("styles", Annotated.class).operation("listed-subtype"))
         .isPresent();
   }
 }
 
-record ListedSubtype() implements ProtocolStylesTest.Annotated {}
+record ListedSubtype() implements ProtocolStylesTest.Annotated {
+  record Nested() implements ProtocolStylesTest.Command {}
+}

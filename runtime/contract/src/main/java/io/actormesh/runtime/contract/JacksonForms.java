@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -54,6 +55,7 @@ final class JacksonForms {
             .disable(
                 DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
                 DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
             .build();
   }
@@ -74,7 +76,9 @@ final class JacksonForms {
         String.class,
         carried::encode,
         carried::decode,
-        new Json(external.readerFor(type), external.writerFor(type)));
+        new Json(
+            external.readerFor(type).with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES),
+            external.writerFor(type)));
   }
 
   private JavaType javaType(ResolvedType type) {

@@ -5,6 +5,7 @@ import java.nio.charset.Charset;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,7 +99,10 @@ final class JdkForms {
               AtomicInteger.class, Integer.class, AtomicInteger::get, AtomicInteger::new),
           TypeConversion.of(AtomicLong.class, Long.class, AtomicLong::get, AtomicLong::new),
           TypeConversion.of(
-              Date.class, Instant.class, date -> Instant.ofEpochMilli(date.getTime()), Date::from),
+              Date.class,
+              Instant.class,
+              date -> Instant.ofEpochMilli(date.getTime()),
+              JdkForms::toDate),
           TypeConversion.of(Timestamp.class, Instant.class, Timestamp::toInstant, Timestamp::from),
           TypeConversion.of(
               java.sql.Date.class,
@@ -188,5 +192,12 @@ final class JdkForms {
               + " it");
     }
     return sorted;
+  }
+
+  private static Date toDate(Instant time) {
+    if (!time.truncatedTo(ChronoUnit.MILLIS).equals(time)) {
+      throw new IllegalArgumentException("expected a time in whole milliseconds");
+    }
+    return Date.from(time);
   }
 }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The conversion of a map key whose class has a {@code JsonValue}. */
+/**
+ * The conversion of a map key whose class has a {@code JsonValue}, or is a record with one scalar
+ * component.
+ */
 final class KeyForms {
   private KeyForms() {}
 
@@ -17,7 +20,14 @@ final class KeyForms {
             Invoker.methods(type), Stream.of(type.getDeclaredFields()))
         .filter(each -> Annotations.contain(Annotations.of(each), Annotations.JSON_VALUE))
         .findFirst()
+        .or(() -> onlyComponent(type))
         .flatMap(accessor -> of(type, accessor));
+  }
+
+  private static Optional<Method> onlyComponent(Class<?> type) {
+    return Optional.ofNullable(type.getRecordComponents())
+        .filter(all -> all.length == 1 && Scalars.isMapKey(all[0].getType()))
+        .map(all -> all[0].getAccessor());
   }
 
   private static Optional<CarriedForm> of(Class<?> type, AccessibleObject accessor) {

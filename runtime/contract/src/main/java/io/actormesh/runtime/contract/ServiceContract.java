@@ -215,7 +215,8 @@ public final class ServiceContract<C> {
      * Implementations are discovered if they are nested in the same top-level class as their
      * supertype, the protocol or a listed type.
      *
-     * @param types messages of the protocol, or subtypes of a type that a message or reply contains
+     * @param types messages of the protocol, subtypes of a type that a message or reply contains,
+     *     or classes in which they are nested
      */
     @CanIgnoreReturnValue
     public Builder<C> including(Class<?>... types) {

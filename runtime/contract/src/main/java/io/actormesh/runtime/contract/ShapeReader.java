@@ -206,7 +206,8 @@ final class ShapeReader {
           TypeReplacements.of(key.raw())
               .orElse(
                   "use a key type with a text form, such as a String, an enum, a number, a"
-                      + " date or a UUID; or use a List of records"));
+                      + " date or a UUID; use a List of records; or "
+                      + UnsupportedType.conversionAdvice(key.raw())));
       return Optional.empty();
     }
     return keys.flatMap(k -> value.map(v -> new Shape.Entries(k, v)));

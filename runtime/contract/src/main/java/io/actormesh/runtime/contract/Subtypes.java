@@ -139,8 +139,8 @@ final class Subtypes {
         .toList();
   }
 
-  /** Returns whether a search has reached the type. */
+  /** Returns whether a search has reached the type or a class that is nested in it. */
   boolean wasReached(Class<?> type) {
-    return used.contains(type);
+    return used.contains(type) || Stream.of(type.getDeclaredClasses()).anyMatch(this::wasReached);
   }
 }
