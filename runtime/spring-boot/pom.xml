@@ -58,5 +58,11 @@
       <artifactId>actormesh-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Spring Boot 3.5's Actuator fails to start if it finds the exporter's SDK modules without this one. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>
