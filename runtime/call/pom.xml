@@ -15,6 +15,7 @@
 
   <properties>
     <automatic.module.name>io.actormesh.runtime.call</automatic.module.name>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
