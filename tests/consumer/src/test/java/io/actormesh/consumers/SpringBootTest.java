@@ -80,7 +80,12 @@ class SpringBootTest {
   @ValueSource(strings = {"3.5.16", "4.2.0"})
   void starterConfiguresTheNode(String version, @TempDir Path directory) throws Exception {
     MavenProject project =
-        MavenProject.copy("spring-boot-starter", directory).replace("pom.xml", VERSION, version);
+        MavenProject.copy("spring-boot-starter", directory)
+            .replace("pom.xml", VERSION, version)
+            .replace(
+                "src/main/java/com/example/shop/Shop.java",
+                "Greeter::create)",
+                "Greeter::create).expose(Greeter.CONTRACT)");
     assertServesAndShutsDown(project);
     try (Application shop =
         Application.java(
@@ -104,6 +109,7 @@ class SpringBootTest {
           .untilAsserted(
               () -> assertThat(get(url + "/actuator/metrics/mesh.calls")).contains("greeter"));
       assertThat(shop.output()).doesNotContain("does not read");
+      assertIngressUpgradesToHttp2(shop);
     }
   }
 
@@ -136,5 +142,15 @@ class SpringBootTest {
         CLIENT.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
     assertThat(response.statusCode()).as(response::body).isEqualTo(200);
     return response.body();
+  }
+
+  /** Spring Boot selects the version of Netty, and the JDK's client upgrades by default. */
+  private static void assertIngressUpgradesToHttp2(Application shop) throws Exception {
+    String port = shop.awaitOutput("is ready: .*, http (\\d+), admin");
+    URI document = URI.create("http://127.0.0.1:" + port + "/openapi.json");
+    HttpResponse<String> response =
+        CLIENT.send(HttpRequest.newBuilder(document).build(), BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response::body).isEqualTo(200);
+    assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
@@ -95,7 +96,7 @@ final class Http2Upgrade {
               pipeline.remove(ctx.handler());
               pipeline.addBefore(upgradeContext.name(), null, connection.frameGuard());
             },
-            protocol -> new Http2ServerUpgradeCodec((String) null, requests.codec(), requests));
+            protocol -> upgradeCodec(requests));
     pipeline.addBefore(ctx.name(), null, handler);
     ChannelHandlerContext upgrading = pipeline.context(handler);
     try {
@@ -111,5 +112,20 @@ final class Http2Upgrade {
     if (pipeline.context(handler) != null) {
       pipeline.remove(handler);
     }
+  }
+
+  /**
+   * Adds the request handler itself, because the constructor that would do so is private in Netty
+   * 4.1.
+   */
+  private static Http2ServerUpgradeCodec upgradeCodec(Http2Requests requests) {
+    return new Http2ServerUpgradeCodec(requests.codec()) {
+      @Override
+      public void upgradeTo(ChannelHandlerContext ctx, FullHttpRequest request) {
+        super.upgradeTo(ctx, request);
+        ChannelPipeline pipeline = ctx.pipeline();
+        pipeline.addAfter(pipeline.context(requests.codec()).name(), null, requests);
+      }
+    };
   }
 }
