@@ -189,17 +189,18 @@ final class NodeStart {
     if (factory.isEmpty()) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    return runStep(
-        "start the guardian",
-        () -> {
-          Guardian guardian =
-              Guardian.start(node.system(), () -> factory.get().apply(new MeshNode(assembly)));
-          guardianEnded = guardian.whenEnded();
-          // Leave the guardian's thread, because the next steps must not delay its messages.
-          return guardian
-              .whenStarted()
-              .thenApplyAsync(done -> done, node.system().executionContext());
-        });
+    // Instances are published asynchronously, and the guardian may call them in its setup.
+    return runStep("start the guardian", node.hosting()::awaitConfirmation)
+        .thenCompose(
+            published -> {
+              Guardian guardian =
+                  Guardian.start(node.system(), () -> factory.get().apply(new MeshNode(assembly)));
+              guardianEnded = guardian.whenEnded();
+              // Leave the guardian's thread, because the next steps must not delay its messages.
+              return guardian
+                  .whenStarted()
+                  .thenApplyAsync(done -> done, node.system().executionContext());
+            });
   }
 
   private CompletionStage<Done> publishReady() {

@@ -185,7 +185,7 @@ final class ServiceHosting {
    * are applied in order, so the confirmation also covers all earlier changes to this node's
    * instances.
    */
-  private CompletionStage<Done> awaitConfirmation() {
+  CompletionStage<Done> awaitConfirmation() {
     return registry.publish(entry -> entry).thenApply(confirmation -> Done.getInstance());
   }
 

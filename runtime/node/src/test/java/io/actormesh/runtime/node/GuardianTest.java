@@ -11,6 +11,7 @@ import io.actormesh.runtime.node.Greeter.Greeting;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,7 +29,7 @@ class GuardianTest {
 
   @Test
   void guardianRunsAtUserPathCallsServicesAndReceivesEarlyMessages() throws Exception {
-    CompletableFuture<Greeting> greeting = new CompletableFuture<>();
+    CompletableFuture<CompletionStage<Greeting>> greeting = new CompletableFuture<>();
     CompletableFuture<String> early = new CompletableFuture<>();
     MeshNode node =
         builder()
@@ -43,11 +44,8 @@ class GuardianTest {
                         }))
             .guardianWith(
                 clients -> {
-                  var unused =
-                      clients
-                          .client(Greeter.CONTRACT)
-                          .<Greeting>ask(replyTo -> new Greet("Ann", replyTo))
-                          .thenAccept(greeting::complete);
+                  greeting.complete(
+                      clients.client(Greeter.CONTRACT).ask(replyTo -> new Greet("Ann", replyTo)));
                   return Behaviors.<String>receiveMessage(
                       message -> {
                         early.complete(message);
@@ -59,7 +57,8 @@ class GuardianTest {
       ActorRef<String> guardian = node.guardian();
 
       assertThat(guardian.path().toString()).isEqualTo("pekko://Shop_1/user");
-      assertThat(greeting.get(30, SECONDS).text()).isEqualTo("Hello, Ann!");
+      assertThat(greeting.thenCompose(call -> call).get(30, SECONDS).text())
+          .isEqualTo("Hello, Ann!");
       assertThat(early.get(30, SECONDS)).isEqualTo("early");
     } finally {
       node.kill().toCompletableFuture().get(30, SECONDS);
