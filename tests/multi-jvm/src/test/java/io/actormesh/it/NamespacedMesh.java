@@ -7,6 +7,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 final class NamespacedMesh implements FaultyMesh {
 
   static final String ARCHIVES = "jvm-mesh.class-archive";
+
+  /** The start of the line that shows in each node's log when a fault began. */
+  static final String FAULT_MARKER = "Injecting the fault ";
 
   private static final int CLUSTER_PORT = 7355;
   private static final int HTTP_PORT = 8080;
@@ -147,6 +151,7 @@ final class NamespacedMesh implements FaultyMesh {
 
   @Override
   public void apply(Fault fault) {
+    markLogs(fault);
     Set<Integer> all = IntStream.range(0, size()).boxed().collect(Collectors.toSet());
     switch (fault.kind()) {
       case ISOLATED -> cut(Set.of(fault.node()), all);
@@ -197,6 +202,16 @@ final class NamespacedMesh implements FaultyMesh {
   private static String read(Path file) {
     try {
       return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void markLogs(Fault fault) {
+    try {
+      for (int node = 0; node < size(); node++) {
+        Files.writeString(log(node), FAULT_MARKER + fault + "\n", StandardOpenOption.APPEND);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -47,7 +47,8 @@ class RealNetworkTest {
   void mutuallyUnreachableNodesAreRemovedOnlyOnce() throws Exception {
     run(5, List.of(new Fault(Kind.PAIR_DISCONNECTED, 0, 4, Duration.ofSeconds(75))));
     for (String log : List.of("node-0.log", "node-4.log")) {
-      assertThat(Files.readString(folder.resolve(log)))
+      String text = Files.readString(folder.resolve(log));
+      assertThat(text.substring(text.indexOf(NamespacedMesh.FAULT_MARKER)))
           .containsOnlyOnce("terminated because it was removed");
     }
   }

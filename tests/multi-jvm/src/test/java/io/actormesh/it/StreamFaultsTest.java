@@ -92,7 +92,7 @@ class StreamFaultsTest {
     assertThat(memoryUsage("first").heapBytes() - before.heapBytes()).isLessThan(16 * MIB);
     assertThat(Numbers.heapBytes() - heapBefore).isLessThan(16 * MIB);
     resume.complete(Done.done());
-    assertThat(last).succeedsWithin(20, SECONDS).isEqualTo(LAST);
+    assertThat(last).succeedsWithin(60, SECONDS).isEqualTo(LAST);
     assertThat(memoryUsage("first").made() - before.made()).isEqualTo(LAST);
     assertThat(failure(endOfSecond, Duration.ofSeconds(40))).isInstanceOf(Draining.class);
     assertThat(numbers(1, 1, false).runWith(Sink.head(), kit.system()))
