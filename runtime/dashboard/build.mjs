@@ -8,15 +8,18 @@ import { fileURLToPath } from "node:url";
 process.chdir(dirname(fileURLToPath(import.meta.url)));
 
 const SOURCE = "src/main/web";
+const API = "../admin/src/main/resources/io/actormesh/runtime/admin/openapi.yaml";
 const target = process.argv[2] ?? "target/classes/io/actormesh/dashboard";
 
 const packages = fingerprint(["package.json", "package-lock.json", ".npmrc"]);
-const inputs = fingerprint(["build.mjs", "tsconfig.json", ...readdirSync(SOURCE).map((file) => join(SOURCE, file))]);
+const sources = readdirSync(SOURCE).map((file) => join(SOURCE, file));
+const inputs = fingerprint(["build.mjs", "schemas.mjs", "tsconfig.json", API, ...sources]);
 const buildKey = `${packages} ${inputs} ${target}`;
 const BUNDLE_MARKER = "node_modules/.bundled";
 
 if (!existsSync(join(target, "index.html")) || read(BUNDLE_MARKER) !== buildKey) {
   install();
+  await generateTypes();
   checkTypes();
   await bundle();
   writeFileSync(BUNDLE_MARKER, buildKey);
@@ -39,6 +42,12 @@ function install() {
     run("npm", ["ci", "--no-progress", "--loglevel=error"], { shell: process.platform === "win32" });
     writeFileSync(marker, packages);
   }
+}
+
+async function generateTypes() {
+  const { toTypeScript } = await import("./schemas.mjs");
+  mkdirSync("target", { recursive: true });
+  writeFileSync("target/schemas.ts", toTypeScript(readFileSync(API, "utf8")));
 }
 
 function checkTypes() {

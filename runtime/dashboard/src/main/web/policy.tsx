@@ -85,8 +85,8 @@ function Values({ policy }: { policy: Policy }) {
   const [filter, setFilter] = useState("");
   const [all, showAll] = useState(false);
   const rows = [
-    ...entries("", policy.values),
-    ...Object.entries(policy.operations).flatMap(([operation, values]) =>
+    ...entries("", policy.values ?? {}),
+    ...Object.entries(policy.operations ?? {}).flatMap(([operation, values]) =>
       entries(`operations.${operation}.`, values).filter(([, value]) => value.level === "operation" || value.level === "contract"),
     ),
   ];

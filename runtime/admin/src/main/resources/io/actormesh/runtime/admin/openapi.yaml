@@ -1032,7 +1032,7 @@ components:
             because too many are unhealthy.'}
         limits:
           type: array
-          items: {type: object}
+          items: {$ref: '#/components/schemas/Limit'}
           description: The limits on calls to the service, for each node that calls or hosts it.
         endpoints:
           type: array
@@ -1056,10 +1056,7 @@ components:
               since: {type: string, description: The time at which the endpoint was excluded or started to receive calls.}
               inFlight: {type: integer, description: The number of calls in flight from this node to the endpoint.}
               calls: {$ref: '#/components/schemas/Calls'}
-              hosted:
-                type: [object, 'null']
-                description: The queue, limits, rejections and load of the instance as measured by the hosting node, or null if
-                  that node did not respond.
+              hosted: {$ref: '#/components/schemas/Hosted'}
             required: [endpoint, node, instance, zone, version, labels, state, weight, health, excluded, since, inFlight,
               calls, hosted]
         calls: {$ref: '#/components/schemas/Calls'}
@@ -1069,13 +1066,79 @@ components:
           description: The call statistics by operation.
         quotas:
           type: array
-          items: {type: object}
+          items: {$ref: '#/components/schemas/Quota'}
           description: Each node's share and usage of the cluster-wide quotas.
         missing:
           type: array
           items: {type: string}
           description: The nodes whose data is not included because they did not respond within 2 s.
       required: [name, scope, panic, limits, endpoints, calls, operations, quotas, missing]
+    Limit:
+      type: object
+      properties:
+        node: {type: string, description: The node that enforces the limit.}
+        limit: {type: string, description: The name of the limit.}
+        value: {type: integer, description: 'The current value, or 0 if the limit is inactive.'}
+        inFlight: {type: integer, description: The number of calls in flight that count toward the limit.}
+        refused:
+          type: object
+          additionalProperties: {type: integer}
+          description: The number of rejected calls by priority.
+        spared:
+          type: object
+          additionalProperties: {type: integer}
+          description: The number of calls that exceeded the limit in shadow mode, by priority.
+      required: [node, limit, value, inFlight, refused, spared]
+    Quota:
+      type: object
+      properties:
+        node: {type: string, description: The node that holds the share.}
+        service: {type: string, description: The service whose calls the quota limits.}
+        name: {type: string, description: The name of the quota.}
+        key: {type: string, description: 'The call attribute that partitions the quota, or an empty string.'}
+        rate: {type: integer, description: The cluster-wide limit for each key in calls per second.}
+        burst: {type: integer, description: The maximum burst size in calls.}
+        share: {type: number, description: 'The rate that is allocated to the node, summed over all keys.'}
+        keys: {type: integer, description: The number of recently active keys.}
+        admitted: {type: integer, description: The number of calls that the node admitted.}
+        refused: {type: integer, description: The number of calls that exceeded the quota on the node.}
+      required: [node, service, name, key, rate, burst, share, keys, admitted, refused]
+    Hosted:
+      type: [object, 'null']
+      description: The statistics of an instance as measured by the hosting node, or null if that node did not respond.
+      properties:
+        queued: {type: integer, description: The number of queued calls.}
+        queueAgeMicros: {type: integer, description: The age of the oldest queued call in microseconds.}
+        inProgress: {type: integer, description: The number of running calls.}
+        started: {type: integer, description: The number of started calls.}
+        ended: {type: integer, description: The number of completed calls.}
+        errors: {type: integer, description: The number of calls that ended with an error.}
+        restarts: {type: integer, description: The number of restarts of the actor.}
+        refusals:
+          type: object
+          additionalProperties: {type: integer}
+          description: The number of calls that completed without a reply, by reason.
+        refused: {type: object, description: 'The same calls as refusals, by priority and then by reason.'}
+        drops:
+          type: object
+          additionalProperties: {type: integer}
+          description: The number of dropped messages by reason.
+        streamsOpen: {type: integer, description: The number of open streams.}
+        streams: {type: integer, description: The total number of streams.}
+        streamElements: {type: integer, description: The total number of stream elements.}
+        overloadLevel: {type: integer, description: The number of admission levels that the instance sheds.}
+        limits:
+          type: object
+          additionalProperties: {type: integer}
+          description: The maximum number of queued and running calls during overload, by priority.
+        bounds: {type: array, items: {type: object}, description: The hard limits and their usage.}
+        actors: {type: integer, description: 'The number of entities in memory, or 0 if the service is not keyed.'}
+        endedPerSecond: {type: number, description: The recent rate of completed calls.}
+        serviceTimeP50Micros: {type: [number, 'null'], description: The median service time of recent calls.}
+        serviceTimeP99Micros: {type: [number, 'null'], description: The 99th percentile service time of recent calls.}
+      required: [queued, queueAgeMicros, inProgress, started, ended, errors, restarts, refusals, refused, drops, streamsOpen,
+        streams, streamElements, overloadLevel, limits, bounds, actors, endedPerSecond, serviceTimeP50Micros,
+        serviceTimeP99Micros]
     Explanation:
       type: object
       properties:
@@ -1109,8 +1172,7 @@ components:
               node: {type: string, description: The name of the node.}
               held: {type: string, description: 'The partitions that the node owns, such as 0-15,17.'}
               partitions: {type: integer, description: The number of partitions that the node owns.}
-              hosted: {type: [object, 'null'], description: 'The load and the number of entities in memory, or null if the node
-                  did not respond.'}
+              hosted: {$ref: '#/components/schemas/Hosted'}
             required: [endpoint, node, held, partitions]
         unplaced: {type: string, description: The partitions that are currently not assigned to any node.}
         key:
@@ -1505,12 +1567,24 @@ components:
         service: {type: string, description: The name of the service.}
         values:
           type: object
-          additionalProperties: {type: object}
+          additionalProperties: {$ref: '#/components/schemas/PolicyValue'}
           description: The effective settings, each with its value, level and origin.
-        operations: {type: object, description: The effective settings by operation.}
+        operations:
+          type: object
+          additionalProperties:
+            type: object
+            additionalProperties: {$ref: '#/components/schemas/PolicyValue'}
+          description: The effective settings by operation.
         revision: {type: integer, description: 'The current revision, for use in If-Match. It is 0 if the policy was never
             changed at runtime.'}
       required: [revision]
+    PolicyValue:
+      type: object
+      properties:
+        value: {description: The effective value.}
+        level: {type: string, description: 'The level that sets the value, such as operation or contract.'}
+        origin: {type: string, description: The source of the value.}
+      required: [value, level, origin]
     History:
       type: object
       properties:
