@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.reminder.MeshMarkers;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.test.UnusedPorts;
@@ -50,6 +51,30 @@ class ReminderTableTest {
   private static StoredReminder reminder(String key, String name, long due) {
     return new StoredReminder(
         "lease", key, name, due, 0, due, 0, "1/lease/due", ByteString.fromString("message"));
+  }
+
+  @Test
+  void markersRevealASecondMeshButNotAMovedSender() throws Exception {
+    check(
+        "h2",
+        store -> {
+          MeshMarkers first = new MeshMarkers("shop", "n1");
+          MeshMarkers second = new MeshMarkers("shop", "n2");
+          assertThat(first.update(store, "cart", 0)).isEmpty();
+          for (int update = 0; update < 3; update++) {
+            assertThat(second.update(store, "cart", 1)).isEmpty();
+          }
+
+          assertThat(first.update(store, "cart", 2)).isEmpty();
+          assertThat(second.update(store, "cart", 2)).isEmpty();
+          assertThat(first.update(store, "cart", 3)).containsExactly("shop");
+          assertThat(second.update(store, "cart", 3)).containsExactly("shop");
+
+          assertThat(new MeshMarkers("staging", "n3").update(store, "cart", 4))
+              .containsExactly("shop");
+          assertThat(second.update(store, "cart", 5)).containsExactly("staging");
+          assertThat(second.update(store, "cart", 100_000)).isEmpty();
+        });
   }
 
   @ParameterizedTest

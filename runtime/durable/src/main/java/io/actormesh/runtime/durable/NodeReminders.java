@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable;
 
+import io.actormesh.membership.cluster.Membership;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.keyed.KeyedDefinition;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,7 @@ public final class NodeReminders {
   private final Executor blocking;
   private final Optional<ReminderStore> store;
   private final OrderedWrites writes;
+  private final MeshMarkers markers;
   private final CompletionStage<Void> closed;
   private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
 
@@ -38,6 +41,9 @@ public final class NodeReminders {
     this.clock = clock;
     this.blocking = node.blocking();
     this.writes = new OrderedWrites(blocking);
+    this.markers =
+        new MeshMarkers(
+            node.settings().cluster().name(), Membership.nodeId(node.system()).toString());
     this.store = node.state().store().map(backend -> backend.reminders(node.settings().state()));
     this.closed =
         store
@@ -134,17 +140,27 @@ public final class NodeReminders {
    * services for which this node is the active reminder sender are checked. This method blocks.
    */
   List<String> sharedDatabaseWarnings() {
-    String mesh = node.settings().cluster().name();
-    return activeSenders()
-        .map(Map.Entry::getKey)
+    Set<String> services = activeSenders().map(Map.Entry::getKey).collect(Collectors.toSet());
+    markers.retain(services);
+    return services.stream()
+        .sorted()
         .flatMap(
             service ->
-                MeshMarkers.update(store(service), mesh, service, clock.millis()).stream()
+                markers.update(store(service), service, clock.millis()).stream()
                     .map(other -> sharedDatabaseWarning(other, service)))
         .toList();
   }
 
-  private static String sharedDatabaseWarning(String otherMesh, String service) {
+  private String sharedDatabaseWarning(String otherMesh, String service) {
+    if (otherMesh.equals(node.settings().cluster().name())) {
+      return String.format(
+          Locale.ROOT,
+          "Another mesh with the name '%s' also runs %s on this database, so its entities run"
+              + " twice and can return outdated state. Set actormesh.discovery so that the nodes"
+              + " form one mesh, or give each mesh its own database or schema.",
+          otherMesh,
+          service);
+    }
     return String.format(
         Locale.ROOT,
         "The mesh '%s' also runs %s on this database, so reminders are sent twice and writes"

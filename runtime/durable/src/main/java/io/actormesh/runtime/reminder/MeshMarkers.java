@@ -3,7 +3,10 @@ package io.actormesh.runtime.reminder;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.util.ByteString;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -13,7 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>The node that sends a service's reminders periodically writes a marker row with the name of
  * its mesh. Markers are stored as reminders under a reserved service name, so they need no extra
- * table and are never sent.
+ * table and are never sent. Meshes with the same name share a row, and overwrite each other's
+ * marker. This class is not thread-safe.
  *
  * @hidden
  */
@@ -29,33 +33,51 @@ public final class MeshMarkers {
    */
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  private MeshMarkers() {}
+  /** The number of consecutive overwrites that a move of the sender cannot explain. */
+  private static final int MIN_OVERWRITES = 2;
+
+  private final String mesh;
+  private final ByteString writer;
+
+  /** The number of consecutive updates that found another node's marker, by service. */
+  private final Map<String, Integer> overwrites = new HashMap<>();
+
+  /**
+   * Creates the markers of one node.
+   *
+   * @param writer a text that identifies the node's process
+   */
+  public MeshMarkers(String mesh, String writer) {
+    this.mesh = mesh;
+    this.writer = ByteString.fromString(writer);
+  }
+
+  /** Forgets the markers of all other services, which this node no longer writes. */
+  public void retain(Set<String> services) {
+    overwrites.keySet().retainAll(services);
+  }
 
   /**
    * Updates this mesh's marker for a service, and returns the names of the other meshes that have a
    * recent marker for it. This method blocks.
    */
-  public static List<String> update(
-      ReminderStore store, String mesh, String service, long nowMillis) {
-    store.put(
-        new StoredReminder(
-            SERVICE,
-            service,
-            mesh,
-            nowMillis,
-            0,
-            Long.MAX_VALUE,
-            0,
-            TYPE,
-            ByteString.fromString(mesh)));
+  public List<String> update(ReminderStore store, String service, long nowMillis) {
     List<StoredReminder> markers = store.list(SERVICE, service, MAX_MESHES);
     long oldest = nowMillis - MAX_AGE.toMillis();
     markers.stream()
         .filter(marker -> marker.dueMillis() < oldest)
         .forEach(marker -> store.compareAndSet(marker, null));
-    return markers.stream()
-        .filter(marker -> marker.dueMillis() >= oldest && !marker.name().equals(mesh))
-        .map(StoredReminder::name)
-        .toList();
+    store.put(
+        new StoredReminder(SERVICE, service, mesh, nowMillis, 0, Long.MAX_VALUE, 0, TYPE, writer));
+    List<String> others =
+        markers.stream()
+            .filter(marker -> marker.dueMillis() >= oldest && !marker.message().equals(writer))
+            .map(StoredReminder::name)
+            .toList();
+    // The first update finds the marker of the previous sender.
+    int count =
+        overwrites.compute(
+            service, (key, before) -> before == null || !others.contains(mesh) ? 0 : before + 1);
+    return others.stream().filter(name -> !name.equals(mesh) || count >= MIN_OVERWRITES).toList();
   }
 }
