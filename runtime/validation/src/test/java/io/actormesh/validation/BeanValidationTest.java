@@ -19,6 +19,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -138,6 +139,16 @@ class BeanValidationTest {
         .havingCause()
         .isInstanceOf(InvalidRequest.class)
         .withMessageContaining("size: ");
+  }
+
+  @Test
+  void violationsAreCounted() throws Exception {
+    assertThat(post("own", "json", "{\"bean\":{}}")).startsWith("400");
+    URI metrics = URI.create("http://127.0.0.1:" + mesh.node(0).adminPort() + "/metrics");
+    assertThat(
+            HTTP.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofLines())
+                .body())
+        .anyMatch(line -> line.startsWith("mesh_calls_total") && line.contains("MESH-BAD-REQUEST"));
   }
 
   @Test

@@ -94,6 +94,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
    */
   public Priority priority;
 
+  /** The failure for a message that violates its constraints, or null if the message is valid. */
+  public @Nullable MeshFailure invalid;
+
   /**
    * The trace context that is sent with each attempt. The tracing layer replaces it when it creates
    * the call's span.

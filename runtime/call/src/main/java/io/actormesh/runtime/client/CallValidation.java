@@ -4,11 +4,13 @@ import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,21 +41,22 @@ final class CallValidation<C> {
         : operation.withArgument(message, stream.map(check::require));
   }
 
-  /** Fails a call whose message is invalid, and returns whether it did. */
-  boolean rejects(Call<C> call) {
+  /** Returns the failure of a call whose message is invalid, or null if the message is valid. */
+  @Nullable MeshFailure validate(Call<C> call) {
     MessageValidator.Check check = messages.get(call.target.operation());
     if (check == null) {
-      return false;
+      return null;
     }
     try {
       String violations = check.violations(call.message);
-      if (violations != null) {
-        call.fail(FailureCode.BAD_REQUEST, Started.NO, violations, null);
-      }
+      return violations == null ? null : failure(call, FailureCode.BAD_REQUEST, violations);
     } catch (RuntimeException | StackOverflowError e) {
       LOG.debug("Failed to validate a message for {}", call.target.path(), e);
-      call.fail(FailureCode.INTERNAL, Started.NO, "Failed to validate the message: " + e, null);
+      return failure(call, FailureCode.INTERNAL, "Failed to validate the message: " + e);
     }
-    return call.isCompleted();
+  }
+
+  private static MeshFailure failure(Call<?> call, FailureCode code, String message) {
+    return MeshFailure.of(call.detail(code, Started.NO, message, null));
   }
 }

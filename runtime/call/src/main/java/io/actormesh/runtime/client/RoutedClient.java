@@ -245,10 +245,10 @@ final class RoutedClient<C> implements ServiceClient<C> {
             ? callFactory.validation.withCheckedElements(operation, message)
             : message;
     Call<C> call = callFactory.call(path, operation, checked, defaults, options, listener);
-    if (callFactory.validation.rejects(call)) {
-      return future;
+    call.invalid = callFactory.validation.validate(call);
+    if (call.invalid == null) {
+      callFactory.identify(call, defaults, options);
     }
-    callFactory.identify(call, defaults, options);
     future.onCancel(() -> cancel(call));
     path.start(call);
     return future;

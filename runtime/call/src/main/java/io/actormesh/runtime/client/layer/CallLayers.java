@@ -29,7 +29,8 @@ public final class CallLayers {
     }
     layers.addAll(
         List.of(
-            // Observation precedes the deadline check and admission, so that it also records the
+            // Observation precedes validation, the deadline check and admission, so that it also
+            // records the
             // calls that those layers reject.
             new ObservationLayer(
                 ticker,
@@ -37,7 +38,8 @@ public final class CallLayers {
                 failures,
                 environment.observation().tap(),
                 environment.node().name()),
-            // Mirroring only observes completed calls, so its position does not matter.
+            new ValidationLayer(),
+            // Mirroring follows validation, so that no service receives an invalid message.
             new MirrorLayer(environment.node().random(), mirroredCalls),
             // The deadline check precedes admission, so that an expired call takes no permit.
             new DeadlineLayer(ticker),
