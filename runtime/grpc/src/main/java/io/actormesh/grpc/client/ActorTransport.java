@@ -5,9 +5,15 @@ import io.actormesh.grpc.schema.ServiceSchema;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,6 +62,7 @@ final class ActorTransport<C> implements StubTransport {
               message, stream.map(bytes -> method.decodeElement(bytes, 0, bytes.length)));
     }
     CompletableFuture<Object> reply = client(request).call(operation, message, CallOptions.DEFAULT);
+    request.trailers().accept(() -> trailers(reply));
     AtomicBoolean claimed = new AtomicBoolean();
     return Source.completionStage(reply)
         .flatMapConcat(
@@ -66,6 +73,17 @@ final class ActorTransport<C> implements StubTransport {
         .map(value -> method.encodeReply(value, 0))
         .watchTermination(
             (ignored, done) -> done.whenComplete((result, failure) -> abort(reply, claimed)));
+  }
+
+  /** Returns the trailers that the ingress would send for the outcome of a call. */
+  private static HttpHeaders trailers(CompletableFuture<Object> reply) {
+    Throwable thrown = reply.handle((value, failure) -> failure).getNow(null);
+    if (thrown == null || !(StageFailures.unwrap(thrown) instanceof MeshFailure failure)) {
+      return EmptyHttpHeaders.INSTANCE;
+    }
+    return new DefaultHttpHeaders()
+        .add(GrpcHeaders.MESH_CODE, failure.code().code())
+        .add(GrpcHeaders.MESH_STARTED, failure.started().name().toLowerCase(Locale.ROOT));
   }
 
   @SuppressWarnings("unchecked") // A streamed reply always materializes NotUsed.

@@ -227,7 +227,10 @@ class ProtoServiceTest {
     assertThat(stub.getChannel(request.setChannelId(7).build()).getChannel().getRef().getName())
         .isEqualTo("7");
     assertThatThrownBy(() -> stub.getChannel(request.setChannelId(404).build()))
-        .hasMessage("NOT_FOUND: No channel");
+        .hasMessage("NOT_FOUND: No channel")
+        .extracting(Status::trailersFromThrowable)
+        .asString()
+        .contains("mesh-code=MESH-REJECTED", "mesh-started=yes");
     assertThatThrownBy(() -> stub.getServer(GetServerRequest.getDefaultInstance()))
         .hasMessageStartingWith("UNIMPLEMENTED");
   }
