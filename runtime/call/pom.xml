@@ -27,7 +27,7 @@
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-telemetry</artifactId>
     </dependency>
-    <!-- Only MeshSharding uses it, and the applications that need that class already have it. -->
+    <!-- Only the sharding adapters use it, and the applications that need them already have it. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>

@@ -348,6 +348,20 @@ class ClientRefTest {
   }
 
   @Test
+  void shardingExtensionFindsAHostedKeyedService() throws Exception {
+    ClusterSharding sharding = ClusterSharding.get(mesh.node(1).system());
+    EntityRef<Command> entity = sharding.entityRefFor(TYPE_KEY, "station-2");
+
+    entity.tell(new Add(2));
+
+    assertThat(get(entity.ask(Increment::new, timeout)).value()).isEqualTo(3);
+    assertThat(get(client.forKey("station-2").ask(Increment::new)).value()).isEqualTo(4);
+    assertThat(entity).isEqualTo(sharding.entityRefFor(TYPE_KEY, "station-2"));
+    assertThatThrownBy(() -> sharding.entityRefFor(EntityTypeKey.create(String.class, "s"), "1"))
+        .hasMessageContaining("must be started first");
+  }
+
+  @Test
   void passivateCommandStopsEntityWithoutLosingCalls() throws Exception {
     ServiceClient<Command> entity = client.forKey("passivating");
     Count first = get(entity.ask(Increment::new));

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
@@ -48,6 +49,11 @@ final class DurableParts {
             .filter(hosting -> hosting.keyed().isPresent())
             .<KeyedDefinition<?>>map(hosting -> define(hosting, clientsOf, actors))
             .toList();
+    system.keyedClients =
+        () ->
+            services.stream()
+                .<ServiceClient<?>>map(service -> clients.client(service.contract(), system.name))
+                .toList();
     node =
         new DurableNode(
             actors,

@@ -96,7 +96,7 @@ public final class MeshNodeBuilder {
       ServiceContract<C> contract,
       Placement placement,
       Function<ServiceClients, Behavior<C>> behavior) {
-    hostings.add(new Hosting<>(contract, placement, behavior));
+    hostings.add(new Hosting<>(Objects.requireNonNull(contract, "contract"), placement, behavior));
     return this;
   }
 
@@ -125,6 +125,7 @@ public final class MeshNodeBuilder {
       ServiceContract<C> contract,
       KeyedPlacement placement,
       BiFunction<ServiceClients, String, Behavior<C>> behavior) {
+    Objects.requireNonNull(contract, "contract");
     hostings.add(new Hosting<>(contract, Placement.everywhere(), Optional.of(placement), behavior));
     return this;
   }

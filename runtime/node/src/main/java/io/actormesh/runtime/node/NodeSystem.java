@@ -6,6 +6,8 @@ import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.client.ShardingSetup;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.link.CallingNode;
@@ -20,8 +22,10 @@ import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -38,6 +42,9 @@ final class NodeSystem {
 
   /** The grace period for the event loops to finish their tasks after the links have closed. */
   private static final Duration LOOP_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The clients of this node's keyed services. The field is set before any service starts. */
+  volatile Supplier<List<ServiceClient<?>>> keyedClients = List::of;
 
   final NodeSettings settings;
   final NodeConfig config;
@@ -111,11 +118,12 @@ final class NodeSystem {
             : Optional.empty();
   }
 
-  private static ActorSystem<Void> create(NodePlan plan, NodeConfig config) {
+  private ActorSystem<Void> create(NodePlan plan, NodeConfig config) {
     return ActorSystem.create(
         plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
         plan.system().name(),
-        SystemSerializers.setup(plan, config.system()));
+        ShardingSetup.addTo(
+            SystemSerializers.setup(plan, config.system()), () -> keyedClients.get()));
   }
 
   /** Terminates the actor system without running the coordinated shutdown. */
