@@ -1,0 +1,54 @@
+package io.actormesh.benchmarks.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** A running {@link ClusterNode}. */
+record NodeProcess(Process process, int clusterPort, int httpPort, int adminPort) {
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final Duration TIMEOUT = Duration.ofSeconds(70);
+
+  long pid() {
+    return process.pid();
+  }
+
+  /** Calls a service through this node's ingress. */
+  CompletableFuture<HttpResponse<String>> call(String service, int id) {
+    return send("POST", httpPort, "/" + service + "/" + id, "");
+  }
+
+  CompletableFuture<HttpResponse<String>> admin(String method, String path, String body) {
+    return send(method, adminPort, path, body);
+  }
+
+  private static CompletableFuture<HttpResponse<String>> send(
+      String method, int port, String path, String body) {
+    return HTTP.sendAsync(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .timeout(TIMEOUT)
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** Returns the resident memory in MiB, including the pages that the nodes share. */
+  double residentMebibytes() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid() + "/status"))) {
+      String line = lines.filter(each -> each.startsWith("VmRSS:")).findFirst().orElseThrow();
+      return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
