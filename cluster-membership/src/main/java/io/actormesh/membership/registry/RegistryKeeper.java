@@ -72,7 +72,6 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
       TimerScheduler<KeeperCommand> timers,
       KeeperParts parts,
       ReplicatorMessageAdapter<KeeperCommand, LWWMap<String, ByteString>> replicator) {
-    timers.startTimerWithFixedDelay(new KeeperCommand.Resend(), parts.settings().resendInterval());
     timers.startTimerWithFixedDelay(new KeeperCommand.Sweep(), SWEEP_INTERVAL);
     SelfUniqueAddress writer = MeshReplicator.selfAddress(context.getSystem());
     ReplicatedEntries replicated =
@@ -230,6 +229,10 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
                   .filter(it -> it.base() == acks.ackedRevision(peer))
                   .<RegistryMessage>map(RegistryMessage.Amend::new)
                   .orElse(fullEntry));
+    }
+    KeeperCommand resend = new KeeperCommand.Resend();
+    if (!timers.isTimerActive(resend) && !acks.unacknowledged(own.revision()).isEmpty()) {
+      timers.startSingleTimer(resend, parts.settings().resendInterval());
     }
     return acknowledgePeers();
   }

@@ -74,7 +74,15 @@ public final class QuotaNode {
     Quota quota =
         requireNonNull(quotas.computeIfAbsent(id, absentKey -> new Quota(id, name, limit, this)));
     quota.limit(limit);
+    wake();
     return quota;
+  }
+
+  /**
+   * Returns whether this node neither uses nor coordinates a quota, and therefore needs no ticks.
+   */
+  public boolean isIdle() {
+    return quotas.isEmpty() && accounts.isEmpty();
   }
 
   /** Updates the set of nodes that share the quotas. */

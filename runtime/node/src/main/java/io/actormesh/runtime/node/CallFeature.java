@@ -61,7 +61,9 @@ final class CallFeature implements Feature {
             node.plan().state().types().stream().map(StoredType::shape)));
     node.externals().start();
     Supplier<RegistrySnapshot> registry = node.registry()::snapshot;
-    QuotaExchange.start(node.system(), registry, node.quotas(), node.ticker());
+    Runnable onMembersChanged =
+        QuotaExchange.start(node.system(), registry, node.quotas(), node.ticker());
+    var unused = node.registry().subscribe(snapshot -> onMembersChanged.run());
     node.outliers()
         .onChange(EvidenceExchange.start(node.system(), registry, node.evidence(), node.ticker()));
     hooks.warnings("limits", node.metrics().limitHolders()::warnings);

@@ -34,6 +34,9 @@ final class LinkDirectory {
   private final Ticker ticker;
   private final Map<NodeId, Long> unusableSinceNanos = new ConcurrentHashMap<>();
 
+  /** Whether this node has made a call. Until then, idle links would only cost their pings. */
+  private volatile boolean hasCalled;
+
   LinkDirectory(
       LocalLink local,
       LocalLink closedLink,
@@ -49,6 +52,9 @@ final class LinkDirectory {
   }
 
   Link linkTo(Endpoint endpoint) {
+    if (!hasCalled) {
+      hasCalled = true;
+    }
     if (endpoint.info().local()) {
       return local;
     }
@@ -74,7 +80,9 @@ final class LinkDirectory {
     openLinks.forEach(
         (node, open) -> open.link().setPeerUnreachable(snapshot.unreachable().contains(node)));
     unusableSinceNanos.keySet().retainAll(snapshot.entries().keySet());
-    endpoints.routes().stream().filter(ServiceRoute::isKeyed).forEach(this::preconnect);
+    if (hasCalled) {
+      endpoints.routes().stream().filter(ServiceRoute::isKeyed).forEach(this::preconnect);
+    }
   }
 
   /**

@@ -51,6 +51,7 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
   private enum TimerEvent implements Command {
     EARLY_TICK_REQUESTED,
     EARLY_TICK,
+    MEMBERS_CHANGED,
     TICK
   }
 
@@ -85,15 +86,16 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
     this.lastSnapshot = registry.get();
     this.nodes = new PeerActors<>(context.getSystem(), NAME);
     quotas.members(members(lastSnapshot), ticker.nowNanos());
-    timers.startTimerWithFixedDelay(TimerEvent.TICK, QuotaNode.TICK_INTERVAL);
+    updateTimer();
   }
 
   /**
    * Starts this node's exchange actor. Must be called only once per actor system.
    *
    * @param registry supplies the current cluster members
+   * @return a callback to run when the members have changed
    */
-  public static void start(
+  public static Runnable start(
       ActorSystem<?> system, Supplier<RegistrySnapshot> registry, QuotaNode quotas, Ticker ticker) {
     Behavior<Command> behavior =
         Behaviors.setup(
@@ -104,6 +106,7 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, DISPATCHER);
     quotas.onEarlyTickNeeded(() -> exchange.tell(TimerEvent.EARLY_TICK_REQUESTED));
+    return () -> exchange.tell(TimerEvent.MEMBERS_CHANGED);
   }
 
   @Override
@@ -112,6 +115,7 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
         .onMessageEquals(TimerEvent.EARLY_TICK_REQUESTED, this::onEarlyTickRequested)
         .onMessageEquals(TimerEvent.EARLY_TICK, this::onTick)
         .onMessageEquals(TimerEvent.TICK, this::onTick)
+        .onMessageEquals(TimerEvent.MEMBERS_CHANGED, this::onMembersChanged)
         .onMessage(Envelope.class, this::onMessage)
         .build();
   }
@@ -126,21 +130,35 @@ public final class QuotaExchange extends AbstractBehavior<QuotaExchange.Command>
   private Behavior<Command> onMessage(Envelope envelope) {
     if (registry.get().entries().containsKey(new NodeId(envelope.node(), envelope.incarnation()))) {
       quotas.receive(envelope.node(), envelope.letter(), ticker.nowNanos());
+      updateTimer();
     }
     return this;
   }
 
-  private Behavior<Command> onTick() {
+  private Behavior<Command> onMembersChanged() {
     RegistrySnapshot snapshot = registry.get();
-    long now = ticker.nowNanos();
     if (snapshot != lastSnapshot) {
       lastSnapshot = snapshot;
-      quotas.members(members(snapshot), now);
+      quotas.members(members(snapshot), ticker.nowNanos());
     }
-    NodeId self = snapshot.self();
-    for (QuotaMessage message : quotas.tick(now)) {
+    return this;
+  }
+
+  /** Runs the periodic tick only while a quota is in use. */
+  private void updateTimer() {
+    if (quotas.isIdle()) {
+      timers.cancel(TimerEvent.TICK);
+    } else if (!timers.isTimerActive(TimerEvent.TICK)) {
+      timers.startTimerWithFixedDelay(TimerEvent.TICK, QuotaNode.TICK_INTERVAL);
+    }
+  }
+
+  private Behavior<Command> onTick() {
+    NodeId self = lastSnapshot.self();
+    for (QuotaMessage message : quotas.tick(ticker.nowNanos())) {
       nodes.at(message.to()).tell(new Envelope(self.address(), self.incarnation(), message));
     }
+    updateTimer();
     return this;
   }
 
