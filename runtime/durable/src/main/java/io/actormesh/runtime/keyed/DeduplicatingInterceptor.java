@@ -102,7 +102,7 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
 
   @Override
   protected boolean isPaused() {
-    return paused;
+    return paused || super.isPaused();
   }
 
   @Override

@@ -11,10 +11,12 @@ import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,16 @@ import org.jspecify.annotations.Nullable;
  */
 sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits DeduplicatingInterceptor {
 
+  private enum Lease {
+    CHECK
+  }
+
+  private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final int MAX_LEASE_CHECKS = 10;
+
   private final String key;
+  private boolean awaitsLease;
+  private byte leaseChecks;
 
   /**
    * The deferred deliveries. The field is null instead of empty to save memory, because a node can
@@ -74,15 +85,39 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
       return Behaviors.same();
     }
     if (!call.holdsLease()) {
-      call.fail(RefusalMessages.leaseNotHeld(instance.service()), Limiter.Outcome.IGNORED);
+      awaitLease(delivery, context);
       return Behaviors.same();
     }
+    leaseChecks = 0;
     Refusal tooLate = instance.running().checkTimeLeft(call);
     if (tooLate != null) {
       call.fail(tooLate, Limiter.Outcome.DROPPED);
       return Behaviors.same();
     }
     return start(delivery, context, target);
+  }
+
+  /**
+   * Waits briefly for the lease, which expires in any pause of the JVM that is longer than a
+   * second. Rejecting the call immediately would lose an accepted one-way call.
+   */
+  private void awaitLease(Delivery<C> delivery, TypedActorContext<?> context) {
+    if (leaseChecks >= MAX_LEASE_CHECKS) {
+      delivery
+          .call()
+          .fail(RefusalMessages.leaseNotHeld(instance.service()), Limiter.Outcome.IGNORED);
+      return;
+    }
+    leaseChecks++;
+    awaitsLease = true;
+    deferFirst(delivery);
+    ActorContext<?> actor = context.asJava();
+    actor.scheduleOnce(LEASE_CHECK_INTERVAL, actor.getSelf().unsafeUpcast(), Lease.CHECK);
+  }
+
+  @Override
+  protected boolean isPaused() {
+    return awaitsLease;
   }
 
   /** Passes a call that is still waiting for a reply to the behavior. */
@@ -101,6 +136,10 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   @Override
   protected Behavior<C> receiveOther(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    if (message == Lease.CHECK) {
+      awaitsLease = false;
+      return resumePaused(context, target);
+    }
     if (writes != null && phase() == ActorPhase.IDLE) {
       Set<ReplyRef> calls = ReplyRefs.in(message);
       writes.begin(context, calls.size() == 1 ? calls.iterator().next().context() : null);

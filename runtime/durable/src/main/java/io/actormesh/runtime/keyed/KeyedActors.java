@@ -355,6 +355,8 @@ public final class KeyedActors<C> {
     long now = instance.nowNanos();
     if (!ownership.holds(actor.partition)) {
       reject(delivery.call(), RefusalMessages.partitionNotHeld(instance.service(), actor.key));
+    } else if (!ownership.holdsLease()) {
+      reject(delivery.call(), RefusalMessages.leaseNotHeld(instance.service()));
     } else if (!rejectedDuringBackoff(actor, delivery.call(), now)) {
       deliver(actor, delivery, now);
       batch.send();

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -54,11 +55,13 @@ class KeyedActorsTest {
   private final List<String> stoppedKeys = new CopyOnWriteArrayList<>();
   private final CountDownLatch gate = new CountDownLatch(1);
   private final AtomicBoolean holdsLease = new AtomicBoolean(true);
+  private final AtomicBoolean isBlocked = new AtomicBoolean();
+  private final AtomicInteger lapsedChecks = new AtomicInteger();
   private final PartitionOwnership ownership =
       new PartitionOwnership(
           "id",
           new KeyedSettings(PARTITIONS, Duration.ofMillis(300), 3, 4),
-          holdsLease::get,
+          () -> holdsLease.get() && lapsedChecks.getAndUpdate(left -> Math.max(0, left - 1)) == 0,
           false);
 
   @BeforeEach
@@ -94,6 +97,7 @@ class KeyedActorsTest {
         .onMessage(
             Block.class,
             block -> {
+              isBlocked.set(true);
               gate.await();
               block.replyTo().tell(sum);
               return Behaviors.same();
@@ -275,6 +279,19 @@ class KeyedActorsTest {
         .join();
     assertThat(stoppedKeys).contains("followed");
     assertThat(read).failsWithin(TIMEOUT);
+  }
+
+  @Test
+  void acceptedOneWayCallSurvivesABriefLapseOfTheLease() {
+    FakeCall running = block("a");
+    await().until(isBlocked::get);
+    var unused = call("note", new Note("a", 5)).await();
+    lapsedChecks.set(3);
+    gate.countDown();
+
+    assertThat(running.awaitReply()).isEqualTo(0);
+    await().until(() -> lapsedChecks.get() == 0);
+    assertThat(add("a").awaitReply()).isEqualTo(6);
   }
 
   @Test
