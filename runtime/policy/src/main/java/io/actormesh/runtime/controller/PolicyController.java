@@ -128,8 +128,8 @@ public final class PolicyController implements MeshPolicies {
           settings.withFallback(PekkoDefaults.section(config, "pekko.cluster." + name).atKey(name));
     }
     // No removal margin is needed. Two concurrent writers are harmless because only one of them can
-    // reach a majority.
-    return ClusterSingletonSettings.fromConfig(settings).withRemovalMargin(Duration.ZERO);
+    // reach a majority. Zero would select Pekko's default margin.
+    return ClusterSingletonSettings.fromConfig(settings).withRemovalMargin(Duration.ofMillis(1));
   }
 
   /**
