@@ -47,6 +47,7 @@ final class RegistryNode {
   private static final Config FEW_THREADS =
       ConfigFactory.parseString(
           """
+          actormesh.cluster.split-brain.stable-after = 300s
           pekko {
             loglevel = ERROR
             stdout-loglevel = ERROR

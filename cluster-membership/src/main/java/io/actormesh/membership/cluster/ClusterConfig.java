@@ -2,6 +2,7 @@ package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.lease.LeaseTerms;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.Map;
  * ClusterConfig.of(settings).withFallback(ConfigFactory.load())}.
  */
 public final class ClusterConfig {
+
+  /** The time after which a crashed member is removed, which can be shorter than the resolver's. */
+  static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after";
 
   private static final Duration PHASE_MARGIN = Duration.ofSeconds(5);
 
@@ -68,6 +72,12 @@ public final class ClusterConfig {
     put(artery + "log-frame-size-exceeding", "32KiB");
     // Propagating harmless quarantine events is known to have shut down entire clusters.
     put(artery + "propagate-harmless-quarantine-events", "off");
+    // A handshake that times out can quarantine its peer, which then leaves the cluster. A starved
+    // node needs more than Pekko's default of 20 s.
+    put(artery + "advanced.handshake-timeout", "3m");
+    // Artery repeats the handshake before a message, in case the peer has restarted. At Pekko's
+    // default of 1 s, that triples the messages of an idle mesh. A restarted node begins its own.
+    put(artery + "advanced.inject-handshake-interval", "10s");
     put(artery + "transport", settings.tls().isPresent() ? "tls-tcp" : "tcp");
     settings.tls().ifPresent(this::configureTls);
   }
@@ -102,8 +112,8 @@ public final class ClusterConfig {
   /** Configures Distributed Data, which delivers registry entries when direct delivery fails. */
   private void configureDistributedData() {
     String data = "pekko.cluster.distributed-data.";
-    put(data + "gossip-interval", "1s");
-    put(data + "notify-subscribers-interval", "200ms");
+    put(data + "gossip-interval", "2s");
+    put(data + "notify-subscribers-interval", "500ms");
     put(data + "use-dispatcher", DISPATCHER);
     // Entries of tens of kilobytes are normal, because they contain the service schemas.
     put(data + "log-data-size-exceeding", "64KiB");
@@ -114,8 +124,7 @@ public final class ClusterConfig {
     put(detector + "implementation-class", PauseAwareFailureDetector.class.getName());
     put(detector + "heartbeat-interval", settings.heartbeatInterval());
     put(detector + "acceptable-heartbeat-pause", settings.acceptablePause());
-    // The failure detector adds about six times this deviation to the acceptable heartbeat pause.
-    // Keep the deviation small, because the acceptable pause already allows for late heartbeats.
+    // The deviation is small, because the acceptable pause already allows for late heartbeats.
     put(detector + "min-std-deviation", "50ms");
     String resolver = "pekko.cluster.split-brain-resolver.";
     SplitBrain splitBrain = settings.splitBrain();
@@ -123,8 +132,16 @@ public final class ClusterConfig {
         "pekko.cluster.downing-provider-class",
         "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider");
     put(resolver + "active-strategy", splitBrain.strategy());
-    put(resolver + "stable-after", splitBrain.stableAfter());
-    put(resolver + "down-all-when-unstable", splitBrain.unstableAfter());
+    Duration pause = settings.acceptablePause();
+    Duration resolverStableAfter = splitBrain.resolverStableAfter(pause);
+    put(STABLE_AFTER, splitBrain.stableAfter());
+    put(resolver + "stable-after", resolverStableAfter);
+    put(resolver + "down-all-when-unstable", splitBrain.unstableAfter(pause));
+    if (splitBrain.isCountBased()
+        && LeaseTerms.of(pause, splitBrain.stableAfter()).benefitsFromEarlyRemoval()) {
+      // After an early removal, an isolated node needs this long to shut itself down.
+      put("pekko.cluster.down-removal-margin", pause.plus(resolverStableAfter));
+    }
     if (splitBrain.strategy().equals(SplitBrain.STATIC_QUORUM)) {
       put(resolver + "static-quorum.quorum-size", splitBrain.quorumSize());
     }

@@ -1,6 +1,8 @@
 package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Locale;
 
@@ -20,6 +22,8 @@ public enum ClusterProfile {
 
   /** The setting value that is replaced with the profile's default. */
   private static final String AUTO = "auto";
+
+  private static final String ORIGIN = "actormesh.cluster.profile = ";
 
   private final String acceptablePause;
   private final String stableAfter;
@@ -53,14 +57,33 @@ public enum ClusterProfile {
     Config withPause =
         profile.replaceAuto(
             root, path + ".failure-detector.acceptable-pause", profile.acceptablePause);
-    return profile.replaceAuto(withPause, path + ".split-brain.stable-after", profile.stableAfter);
+    Config withInterval =
+        profile.replaceAuto(
+            withPause,
+            path + ".failure-detector.heartbeat-interval",
+            profile == STANDARD && !isShortPause(withPause, path) ? "1s" : "500ms");
+    return profile.replaceAuto(
+        withInterval, path + ".split-brain.stable-after", profile.stableAfter);
+  }
+
+  /** Returns whether the acceptable pause is shorter than the standard one, or is invalid. */
+  private static boolean isShortPause(Config root, String path) {
+    try {
+      return root.getDuration(path + ".failure-detector.acceptable-pause").toSeconds() < 5;
+    } catch (ConfigException reportedByValidation) {
+      return true;
+    }
+  }
+
+  /** Returns whether a value has replaced {@code auto}. */
+  static boolean provided(ConfigValue value) {
+    return value.origin().description().startsWith(ORIGIN);
   }
 
   private Config replaceAuto(Config config, String key, String value) {
     boolean isAuto = config.hasPath(key) && AUTO.equals(config.getValue(key).unwrapped());
     return isAuto
-        ? config.withValue(
-            key, ConfigValueFactory.fromAnyRef(value, "actormesh.cluster.profile = " + this))
+        ? config.withValue(key, ConfigValueFactory.fromAnyRef(value, ORIGIN + this))
         : config;
   }
 

@@ -72,7 +72,7 @@ public record ClusterSettings(
     return new ClusterSettings(
         address(cluster),
         version,
-        splitBrain(cluster.getConfig("split-brain")),
+        SplitBrain.from(cluster),
         cluster.getDuration("failure-detector.heartbeat-interval"),
         cluster.getDuration("failure-detector.acceptable-pause"),
         actormesh.getDuration("discovery.seed-timeout"),
@@ -120,13 +120,6 @@ public record ClusterSettings(
         port,
         nonEmpty(cluster, "bind-host").orElse(host),
         nonEmpty(cluster, "bind-port").map(text -> cluster.getInt("bind-port")).orElse(port));
-  }
-
-  private static SplitBrain splitBrain(Config config) {
-    return new SplitBrain(
-        config.getString("strategy"),
-        config.getDuration("stable-after"),
-        config.getInt("quorum-size"));
   }
 
   private static Optional<TlsFiles> tls(Config tls) {

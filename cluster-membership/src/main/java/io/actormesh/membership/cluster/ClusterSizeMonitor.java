@@ -2,10 +2,7 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipView;
 import java.time.Duration;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,26 +10,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns when the cluster has grown too large for its {@code stable-after} setting. In a larger
  * cluster, a change takes longer to reach all members, so nodes with different views could resolve
- * a network partition differently. The thresholds follow Pekko's documentation.
+ * a network partition differently.
  */
 final class ClusterSizeMonitor implements Consumer<MembershipView> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterSizeMonitor.class);
 
-  private static final NavigableMap<Integer, Duration> MIN_STABLE_AFTER_BY_SIZE =
-      new TreeMap<>(
-          Map.of(
-              10, Duration.ofSeconds(10),
-              20, Duration.ofSeconds(13),
-              50, Duration.ofSeconds(17),
-              100, Duration.ofSeconds(20),
-              1000, Duration.ofSeconds(30)));
-
   private final Duration stableAfter;
+  private final Duration acceptablePause;
   private Duration highestRequired = Duration.ZERO;
 
-  ClusterSizeMonitor(Duration stableAfter) {
+  ClusterSizeMonitor(Duration stableAfter, Duration acceptablePause) {
     this.stableAfter = stableAfter;
+    this.acceptablePause = acceptablePause;
   }
 
   /**
@@ -64,11 +54,10 @@ final class ClusterSizeMonitor implements Consumer<MembershipView> {
                 + " s (expected: at least "
                 + required.toSeconds()
                 + " s). A brief network delay may split the mesh. Increase the setting on all"
-                + " nodes.");
+                + " nodes, or remove it if the mesh has fewer than 1000 nodes.");
   }
 
-  private static Duration requiredStableAfter(int members) {
-    Map.Entry<Integer, Duration> threshold = MIN_STABLE_AFTER_BY_SIZE.floorEntry(members);
-    return threshold == null ? Duration.ZERO : threshold.getValue();
+  private Duration requiredStableAfter(int members) {
+    return SplitBrain.requiredStableAfter(members, acceptablePause);
   }
 }

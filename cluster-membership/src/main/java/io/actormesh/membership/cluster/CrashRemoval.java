@@ -32,40 +32,52 @@ final class CrashRemoval {
 
   private static final Logger LOG = LoggerFactory.getLogger(CrashRemoval.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+  private static final Duration FIRST_CHECK_DELAY = Duration.ofMillis(100);
 
+  private final ActorSystem<?> system;
   private final Cluster cluster;
   private final Published<MembershipView> view;
   private final CrashedMembers crashed;
   private final PauseAwareClock clock;
   private final Set<NodeId> downed = new HashSet<>();
+  private boolean scheduled;
 
-  private CrashRemoval(Cluster cluster, Published<MembershipView> view, CrashedMembers crashed) {
-    this.cluster = cluster;
+  private CrashRemoval(
+      ActorSystem<?> system, Published<MembershipView> view, CrashedMembers crashed) {
+    this.system = system;
+    this.cluster = Cluster.get(system);
     this.view = view;
     this.crashed = crashed;
     this.clock = PauseAwareClock.system();
   }
 
-  /** Starts checking the members periodically until the actor system terminates. */
+  /** Starts checking the members periodically whenever one of them is unreachable. */
   static void start(
       ActorSystem<?> system,
       Published<MembershipView> view,
       Majority majority,
       Duration stableAfter) {
     CrashRemoval removal =
-        new CrashRemoval(Cluster.get(system), view, new CrashedMembers(majority, stableAfter));
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            CHECK_INTERVAL,
-            CHECK_INTERVAL,
-            removal::checkMembers,
-            system
-                .dispatchers()
-                .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+        new CrashRemoval(system, view, new CrashedMembers(majority, stableAfter));
+    view.subscribe(changed -> removal.scheduleIfNeeded());
   }
 
-  private void checkMembers() {
+  private synchronized void scheduleIfNeeded() {
+    if (!scheduled && (crashed.hasTimers() || !view.get().unreachable().isEmpty())) {
+      scheduled = true;
+      system
+          .scheduler()
+          .scheduleOnce(
+              crashed.hasTimers() ? CHECK_INTERVAL : FIRST_CHECK_DELAY,
+              this::checkMembers,
+              system
+                  .dispatchers()
+                  .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+    }
+  }
+
+  private synchronized void checkMembers() {
+    scheduled = false;
     CurrentClusterState state = cluster.state();
     MembershipView members = view.get();
     var removable = crashed.removable(members, seenByAddresses(state), clock.millis());
@@ -74,6 +86,7 @@ final class CrashRemoval {
       removable.stream().filter(downed::add).forEach(node -> remove(node, members));
     }
     downed.retainAll(removable);
+    scheduleIfNeeded();
   }
 
   private static Set<String> seenByAddresses(CurrentClusterState state) {

@@ -16,10 +16,11 @@ import java.util.stream.Collectors;
  * Determines which unreachable members have crashed.
  *
  * <p>A member counts as crashed once it has been continuously unreachable and absent from gossip
- * for {@code stable-after}, provided that the remaining members are certain to be a majority. Each
- * member has a separate timer, which the crash of another member does not restart. If any of these
- * members becomes reachable again, all timers restart, because the cause was probably the network
- * or an overloaded machine, and the other members may recover too.
+ * for {@code stable-after}, provided that a majority has seen the latest gossip. That condition is
+ * direct evidence, so the time need not grow with the cluster. Each member has a separate timer,
+ * which the crash of another member does not restart. If any of these members becomes reachable
+ * again, all timers restart, because the cause was probably the network or an overloaded machine,
+ * and the other members may recover too.
  *
  * <p>A member that is marked as unreachable but still takes part in gossip is indirectly connected.
  * Such members are never reported here and are left to the split brain resolver. This class is not
@@ -54,13 +55,20 @@ final class CrashedMembers {
     }
     absentSince.keySet().retainAll(absent);
     absent.forEach(id -> absentSince.putIfAbsent(id, nowMillis));
-    if (absent.isEmpty() || !majority.isCountBased() || !majority.hasCertainMajority(view)) {
+    if (absent.isEmpty()
+        || !majority.isCountBased()
+        || !majority.hasCertainMajority(view, gossiping::contains)) {
       return List.of();
     }
     return absent.stream()
         .filter(id -> nowMillis - absentSince.getOrDefault(id, nowMillis) >= stableAfterMillis)
         .sorted()
         .toList();
+  }
+
+  /** Returns whether any timer is running. */
+  boolean hasTimers() {
+    return !absentSince.isEmpty();
   }
 
   private static boolean isReachableAgain(NodeId id, MembershipView view) {

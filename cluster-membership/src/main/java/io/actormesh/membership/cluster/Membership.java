@@ -17,6 +17,7 @@ import io.actormesh.membership.formation.DuplicateMeshDetector;
 import io.actormesh.membership.formation.Joiner;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
+import io.actormesh.membership.lease.EarlyRemoval;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.publication.Published;
@@ -116,17 +117,20 @@ public final class Membership {
             view::get,
             registry::snapshot,
             settings.clock());
-    CompatibilityExchange.startResponder(
-        system,
-        self.name(),
-        node -> view.get().member(node).filter(Membership::isReachableAndNotDown).isPresent());
+    Config config = system.settings().config();
+    Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
+    Majority majority = Majority.of(resolver);
+    EarlyRemoval earlyRemoval =
+        new EarlyRemoval(system, view::get, majority, PauseAwareClock::monotonicMillis);
+    CompatibilityExchange.startResponder(system, self.name(), earlyRemoval::confirm);
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
     view.subscribe(registry::onMembersChanged);
-    Config resolver = system.settings().config().getConfig("pekko.cluster.split-brain-resolver");
-    Duration stableAfter = resolver.getDuration("stable-after");
-    Majority majority = Majority.of(resolver);
-    ClusterSizeMonitor sizeMonitor = new ClusterSizeMonitor(stableAfter);
+    Duration pause =
+        config.getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause");
+    Duration stableAfter = config.getDuration(ClusterConfig.STABLE_AFTER);
+    Duration resolverStableAfter = resolver.getDuration("stable-after");
+    ClusterSizeMonitor sizeMonitor = new ClusterSizeMonitor(resolverStableAfter, pause);
     view.subscribe(sizeMonitor);
     system.systemActorOf(
         ViewTracker.create(view, settings.clock()),
@@ -139,17 +143,24 @@ public final class Membership {
     CrashRemoval.start(system, view, majority, stableAfter);
     DuplicateMeshDetector duplicateMeshDetector =
         DuplicateMeshDetector.start(system, view::get, settings.formation());
+    LeaseTerms terms = LeaseTerms.of(pause, stableAfter);
+    // The application's own Pekko singletons and shards have no lease, and rely on this margin.
+    long marginMillis =
+        org.apache.pekko.cluster.Cluster.get(system.classicSystem())
+            .downingProvider()
+            .downRemovalMargin()
+            .toMillis();
+    boolean promises =
+        majority.isCountBased()
+            && terms.benefitsFromEarlyRemoval()
+            && marginMillis >= pause.plus(resolverStableAfter).toMillis();
     MajorityLease lease =
         new MajorityLease(
             system,
             view::get,
             majority,
-            LeaseTerms.of(
-                system
-                    .settings()
-                    .config()
-                    .getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause"),
-                stableAfter),
+            terms,
+            promises,
             PauseAwareClock::monotonicMillis,
             PauseAwareClock.system()::millis);
     return new Membership(
@@ -161,10 +172,6 @@ public final class Membership {
         lease,
         lostConnectionLog,
         duplicateMeshDetector);
-  }
-
-  private static boolean isReachableAndNotDown(Member member) {
-    return member.reachable() && member.status() != MemberStatus.DOWN;
   }
 
   /** Returns the ID of the local node. */

@@ -2,6 +2,7 @@ package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.remote.FailureDetector;
@@ -16,6 +17,9 @@ import scala.concurrent.duration.FiniteDuration;
  * suspension or thread starvation, this node would mark all members as unreachable and gossip that
  * result before reading the heartbeats that arrived during the pause.
  *
+ * <p>If this process gets less than a fifth of a core, its peers are probably starved too, so the
+ * acceptable pause grows in proportion, up to twelvefold.
+ *
  * <p>The observation that slow members tend to falsely suspect healthy members, and should
  * therefore discount their own observations, comes from Armon Dadgar, James Phillips and Jon
  * Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", 2018.
@@ -26,23 +30,59 @@ import scala.concurrent.duration.FiniteDuration;
 public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
 
   /**
+   * The number of standard deviations that Pekko's default threshold adds to the acceptable pause.
+   * The minimum deviation is subtracted again, so that it does not delay the detection.
+   */
+  private static final long DEVIATIONS_AT_THRESHOLD = 5;
+
+  /** The slowdown that the acceptable pause already allows for. */
+  private static final double TOLERATED_SLOWDOWN = 5;
+
+  private static final double MAX_SLOWDOWN = 60;
+
+  private final PauseAwareClock clock;
+  private final DoubleSupplier slowdown;
+  private final long pauseMillis;
+  private long lastAvailableAt;
+  private boolean suspected;
+
+  /**
    * Creates a detector. Pekko calls this constructor reflectively.
    *
    * @param config the {@code pekko.cluster.failure-detector} section
    */
   public PauseAwareFailureDetector(Config config, EventStream events) {
-    this(config, events, PauseAwareClock::monotonicMillis);
+    this(config, events, PauseAwareClock::monotonicMillis, CpuContention.PROCESS::slowdown);
   }
 
-  PauseAwareFailureDetector(Config config, @Nullable EventStream events, LongSupplier ticker) {
+  PauseAwareFailureDetector(
+      Config config, @Nullable EventStream events, LongSupplier ticker, DoubleSupplier slowdown) {
     super(
         config.getDouble("threshold"),
         config.getInt("max-sample-size"),
         duration(config, "min-std-deviation"),
-        duration(config, "acceptable-heartbeat-pause"),
+        duration(config, "acceptable-heartbeat-pause")
+            .minus(duration(config, "min-std-deviation").mul(DEVIATIONS_AT_THRESHOLD)),
         duration(config, "heartbeat-interval"),
         Option.apply(events),
         new ClockAdapter(ticker));
+    this.clock = new PauseAwareClock(ticker);
+    this.slowdown = slowdown;
+    this.pauseMillis = config.getDuration("acceptable-heartbeat-pause").toMillis();
+  }
+
+  @Override
+  public synchronized boolean isAvailable() {
+    long now = clock.millis();
+    if (super.isAvailable()) {
+      lastAvailableAt = now;
+      suspected = false;
+    } else if (!suspected) {
+      // The verdict stands until the next heartbeat, even if the contention rises again.
+      double factor = Math.min(MAX_SLOWDOWN, slowdown.getAsDouble()) / TOLERATED_SLOWDOWN;
+      suspected = now - lastAvailableAt >= pauseMillis * (factor - 1);
+    }
+    return !suspected;
   }
 
   private static FiniteDuration duration(Config config, String key) {

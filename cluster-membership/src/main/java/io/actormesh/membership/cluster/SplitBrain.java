@@ -1,5 +1,6 @@
 package io.actormesh.membership.cluster;
 
+import com.typesafe.config.Config;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.Set;
@@ -10,13 +11,12 @@ import java.util.TreeSet;
  *
  * @param strategy {@code keep-majority}, {@code static-quorum}, {@code keep-oldest} or {@code
  *     down-all}
- * @param stableAfter how long membership and reachability must be unchanged before a side decides.
- *     Recommended values are 7 s for 5 nodes, 10 s for 10, 13 s for 20, 17 s for 50, and 20 s for
- *     100
+ * @param stableAfter how long membership and reachability must be unchanged before a side decides
  * @param quorumSize the number of members in a quorum, used only by {@code static-quorum}. The
  *     cluster must never have more than {@code 2 * quorumSize - 1} members
+ * @param auto whether {@code stableAfter} is the profile's default, which must suit every mesh size
  */
-public record SplitBrain(String strategy, Duration stableAfter, int quorumSize) {
+public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, boolean auto) {
 
   /** The strategy in which the larger side survives. */
   public static final String KEEP_MAJORITY = Majority.KEEP_MAJORITY;
@@ -28,6 +28,14 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize) 
    * crash. Four is the largest minority of nine nodes.
    */
   private static final int MAX_SUCCESSIVE_CRASHES = 4;
+
+  /** The size up to which every node monitors all others. */
+  private static final int SMALL_MESH = 9;
+
+  private static final int LARGE_MESH = 999;
+
+  /** The time for a node to start monitoring further members, or for ten rounds of gossip. */
+  private static final Duration SPREAD_TIME = Duration.ofSeconds(5);
 
   private static final Set<String> STRATEGIES =
       Set.of(KEEP_MAJORITY, STATIC_QUORUM, "keep-oldest", "down-all");
@@ -46,13 +54,48 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize) 
   }
 
   /**
+   * Returns the shortest safe {@code stable-after} of Pekko's resolver. A node monitors at most
+   * nine members, and others only when those are unreachable, so the resolver must wait for a
+   * second round of failure detection. The default of 10 s is also the 20 rounds of gossip that
+   * Pekko recommends from 100 nodes.
+   */
+  static Duration requiredStableAfter(int members, Duration acceptablePause) {
+    return members <= SMALL_MESH
+        ? Duration.ZERO
+        : acceptablePause.plus(SPREAD_TIME.multipliedBy(members <= LARGE_MESH ? 1 : 2));
+  }
+
+  /**
+   * Returns the {@code stable-after} of Pekko's resolver. It cannot change while a node runs, so
+   * the default suits a large mesh. {@link CrashRemoval} needs no such allowance.
+   */
+  Duration resolverStableAfter(Duration acceptablePause) {
+    Duration required = requiredStableAfter(LARGE_MESH, acceptablePause);
+    return auto && required.compareTo(stableAfter) > 0 ? required : stableAfter;
+  }
+
+  /**
    * Returns the value for {@code down-all-when-unstable}: how long the cluster may remain undecided
    * after the first {@code stable-after} before all nodes are downed, because the sides might
    * otherwise decide differently. The value is four times {@code stable-after}, so that four
    * successive crashes do not shut down the cluster.
    */
-  Duration unstableAfter() {
-    return stableAfter.multipliedBy(MAX_SUCCESSIVE_CRASHES);
+  Duration unstableAfter(Duration acceptablePause) {
+    return resolverStableAfter(acceptablePause).multipliedBy(MAX_SUCCESSIVE_CRASHES);
+  }
+
+  boolean isCountBased() {
+    return strategy.equals(KEEP_MAJORITY) || strategy.equals(STATIC_QUORUM);
+  }
+
+  /** Reads the settings from an {@code actormesh.cluster} section whose profile is resolved. */
+  public static SplitBrain from(Config cluster) {
+    Config config = cluster.getConfig("split-brain");
+    return new SplitBrain(
+        config.getString("strategy"),
+        config.getDuration("stable-after"),
+        config.getInt("quorum-size"),
+        ClusterProfile.provided(config.getValue("stable-after")));
   }
 
   /**
@@ -60,6 +103,6 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize) 
    * given duration.
    */
   public static SplitBrain keepMajority(Duration stableAfter) {
-    return new SplitBrain(KEEP_MAJORITY, stableAfter, 0);
+    return new SplitBrain(KEEP_MAJORITY, stableAfter, 0, false);
   }
 }

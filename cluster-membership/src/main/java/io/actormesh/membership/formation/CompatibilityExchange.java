@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -27,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CompatibilityExchange {
 
+  /** The decision whether to confirm a member. The parameters are those of its request. */
+  @FunctionalInterface
+  public interface Confirmer {
+    boolean confirm(NodeId member, long holdMillis, boolean witness);
+  }
+
   private static final String NAME = "actormesh-introductions";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -43,11 +48,8 @@ public final class CompatibilityExchange {
    * Starts the actor that replies to other nodes. Call this method once per actor system.
    *
    * @param name the name of this node
-   * @param isReachableMember tests whether a node is a member that no other member has marked as
-   *     unreachable
    */
-  public static void startResponder(
-      ActorSystem<?> system, String name, Predicate<NodeId> isReachableMember) {
+  public static void startResponder(ActorSystem<?> system, String name, Confirmer confirmer) {
     Map<String, String> settings = CommonSettings.of(system.settings().config());
     Cluster cluster = Cluster.get(system);
     FormationDecider decider = FormationDecider.of(system);
@@ -70,7 +72,7 @@ public final class CompatibilityExchange {
                           null,
                           joined ? decider.clusterId() : decider.remembered().id())
                       : Introductions.Introduced.membershipConfirmation(
-                          isReachableMember.test(member));
+                          confirmer.confirm(member, request.holdMillis(), request.witness()));
                 }),
             NAME,
             DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
@@ -112,15 +114,16 @@ public final class CompatibilityExchange {
 
   /** Requests the state of the given node. Fails if no reply arrives within 3 seconds. */
   CompletionStage<Introductions.Introduced> ask(Address node, @Nullable String candidate) {
-    return send(node, replyTo -> new Introductions.Who(replyTo, candidate, null));
+    return send(node, replyTo -> new Introductions.Who(replyTo, candidate, null, 0, false));
   }
 
   /**
    * Returns whether the given node considers this node a reachable member. Any reply from a node of
    * an older release counts as a confirmation. Fails if no reply arrives within 3 seconds.
    */
-  public CompletionStage<Boolean> confirmsMembership(Address node, NodeId self) {
-    return send(node, replyTo -> new Introductions.Who(replyTo, null, self))
+  public CompletionStage<Boolean> confirmsMembership(
+      Address node, NodeId self, long holdMillis, boolean witness) {
+    return send(node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, witness))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

@@ -22,8 +22,16 @@ final class Introductions {
    *     may form; otherwise null
    * @param member the sender's ID if the sender only requests confirmation of its membership, in
    *     which case the reply contains nothing else; otherwise null
+   * @param holdMillis the time within which the member stops its work unless it is confirmed again;
+   *     0 from an older release, which makes no such promise and never asks for a witness
+   * @param witness whether the recipient should check the member if that time elapses
    */
-  record Who(ActorRef<Introduced> replyTo, @Nullable String candidate, @Nullable NodeId member)
+  record Who(
+      ActorRef<Introduced> replyTo,
+      @Nullable String candidate,
+      @Nullable NodeId member,
+      long holdMillis,
+      boolean witness)
       implements Message {}
 
   /**

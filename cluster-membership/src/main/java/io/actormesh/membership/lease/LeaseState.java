@@ -3,13 +3,7 @@ package io.actormesh.membership.lease;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.NodeId;
 import io.actormesh.membership.quorum.Majority;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
 
 /**
  * The state machine of a majority lease. It computes from the member view and the members'
@@ -19,6 +13,7 @@ import java.util.TreeSet;
  *   <li>HELD: a majority has confirmed this node's membership within the last {@code term}, this
  *       node can reach a majority, and no member has marked this node as unreachable.
  *   <li>LOST: one of these conditions has been false for the {@code gracePeriod}.
+ *   <li>ISOLATED: no member has confirmed this node in time, and it has promised to stop now.
  *   <li>REMOVED: this node is no longer a member. This state is final.
  * </ul>
  *
@@ -32,43 +27,25 @@ final class LeaseState {
   enum Status {
     HELD,
     LOST,
+    ISOLATED,
     REMOVED
   }
 
-  private static final long NEVER = Long.MIN_VALUE / 2;
-
   private final Majority majority;
-  private final long termMillis;
+  private final Confirmations confirmations;
   private final long gracePeriodMillis;
-  private final Map<NodeId, Long> confirmedAt = new HashMap<>();
   private Status status = Status.HELD;
   private boolean hasJoined;
   private long lastHealthyAt;
+  private long lastPromisedAt;
 
-  LeaseState(Majority majority, LeaseTerms terms, long unpausedMillis) {
+  LeaseState(
+      Majority majority, LeaseTerms terms, Confirmations confirmations, long unpausedMillis) {
     this.majority = majority;
-    this.termMillis = terms.term().toMillis();
+    this.confirmations = confirmations;
     this.gracePeriodMillis = terms.gracePeriod().toMillis();
     this.lastHealthyAt = unpausedMillis;
-  }
-
-  /**
-   * Records that a member has confirmed this node's membership.
-   *
-   * @param requestedAtMillis the time at which the request was sent. The time of the reply would be
-   *     unsafe, because the confirmation may already be outdated on arrival
-   */
-  void onConfirmed(NodeId confirmer, long requestedAtMillis) {
-    confirmedAt.merge(confirmer, requestedAtMillis, Math::max);
-  }
-
-  /**
-   * Returns whether the given member has not confirmed this node's membership yet and should be
-   * queried immediately. A new member raises the number of confirmations that a majority requires
-   * as soon as it is up, so waiting for the next regular renewal could lose the lease.
-   */
-  boolean isNew(Member other) {
-    return other.reachable() && !confirmedAt.containsKey(other.id());
+    this.lastPromisedAt = unpausedMillis;
   }
 
   /**
@@ -87,58 +64,28 @@ final class LeaseState {
     if (status == Status.REMOVED) {
       return status;
     }
-    confirmedAt.keySet().removeIf(node -> view.member(node).isEmpty());
+    confirmations.retain(view);
+    boolean promised = now <= confirmations.promiseExpiresAt(view);
     boolean healthy =
         majority.hasMajority(view)
             && view.unreachableFor(view.self()).isEmpty()
-            && now - expiresAt(view, now) <= 0;
-    if (healthy) {
-      lastHealthyAt = unpausedMillis;
+            && now <= confirmations.majorityExpiresAt(view, now);
+    lastPromisedAt = promised ? unpausedMillis : lastPromisedAt;
+    lastHealthyAt = healthy ? unpausedMillis : lastHealthyAt;
+    if (healthy && promised) {
       status = Status.HELD;
-    } else if (unpausedMillis - lastHealthyAt >= gracePeriodMillis) {
+    } else if (now >= confirmations.promiseStopsAt(view)
+        && unpausedMillis - lastPromisedAt >= LeaseTerms.MAX_GRACE_PERIOD.toMillis()) {
+      status = Status.ISOLATED;
+    } else if (status == Status.HELD && unpausedMillis - lastHealthyAt >= gracePeriodMillis) {
       status = Status.LOST;
     }
     return status;
   }
 
-  /**
-   * Returns the time at which the lease expires because the confirmations that are still valid no
-   * longer form a majority.
-   */
+  /** Returns the time after which no work may start, unless more confirmations arrive. */
   long expiresAt(MembershipView view, long now) {
-    List<Member> others =
-        view.members().stream()
-            .filter(other -> !other.id().equals(view.self()))
-            .filter(other -> other.status() == MemberStatus.UP)
-            .toList();
-    if (others.isEmpty()
-        || (!majority.isCountBased() && others.stream().noneMatch(Member::reachable))) {
-      return now + termMillis;
-    }
-    for (long since : new TreeSet<>(confirmedAt.values()).descendingSet()) {
-      if (hasQuorumSince(view, others, since)) {
-        return since + termMillis;
-      }
-    }
-    return NEVER;
-  }
-
-  private boolean hasQuorumSince(MembershipView view, List<Member> others, long since) {
-    List<String> unconfirmed =
-        others.stream()
-            .filter(other -> confirmedAt.getOrDefault(other.id(), NEVER) - since < 0)
-            .map(other -> other.id().address())
-            .toList();
-    if (!majority.isCountBased()) {
-      return unconfirmed.size() < others.size();
-    }
-    List<String> confirming =
-        new ArrayList<>(
-            others.stream()
-                .map(other -> other.id().address())
-                .filter(address -> !unconfirmed.contains(address))
-                .toList());
-    confirming.add(view.self().address());
-    return majority.survives(confirming, unconfirmed);
+    return Math.min(
+        confirmations.majorityExpiresAt(view, now), confirmations.promiseExpiresAt(view));
   }
 }

@@ -1,14 +1,18 @@
 package io.actormesh.membership.lease;
 
-import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.formation.CompatibilityExchange;
 import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.lease.LeaseTerms.Promise;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,11 +24,10 @@ import org.apache.pekko.cluster.typed.Cluster;
 /**
  * A lease granted by a majority of the members, for work that only one node may do, such as running
  * a singleton service. The cluster selects that node, and the lease indicates whether this node can
- * still rely on the selection. A majority of the members renews the lease five times per term,
- * which is every second by default.
+ * still rely on the selection.
  *
- * <p>{@link LeaseState} implements the rule, and {@link LeaseTerms} defines its timing. This class
- * is thread-safe.
+ * <p>{@link LeaseState} implements the rule, {@link LeaseTerms} defines its timing, and {@link
+ * Renewals} selects the members to ask. This class is thread-safe.
  */
 public final class MajorityLease {
 
@@ -44,26 +47,28 @@ public final class MajorityLease {
 
   private record Change(long version, LeaseStatus status) {}
 
-  private static final int RENEWALS_PER_TERM = 5;
-  private static final int CHECKS_PER_GRACE_PERIOD = 5;
+  private static final int CHECKS_PER_GRACE_PERIOD = 4;
 
   private final ActorSystem<?> system;
   private final Supplier<MembershipView> view;
   private final boolean countBased;
   private final LeaseTerms terms;
+  private final Confirmations confirmations;
   private final LeaseState state;
+  private final Renewals renewals;
   private final CompatibilityExchange exchange;
   private final LongSupplier clock;
   private final LongSupplier unpausedClock;
   private final AtomicBoolean started = new AtomicBoolean();
   private final Published<Change> status =
       new Published<>(new Change(0, new LeaseStatus.Held()), Change::version);
+  private final List<BooleanSupplier> work = new CopyOnWriteArrayList<>();
   private volatile long expiresAt;
-  private long lastRenewalAt;
 
   /**
    * Creates a lease in the held state. Renewal starts with the first subscription.
    *
+   * @param promises whether the other members may remove this node {@linkplain EarlyRemoval early}
    * @param clock the system's monotonic clock, in milliseconds
    * @param unpausedClock the same clock, excluding pauses of this process
    */
@@ -72,6 +77,7 @@ public final class MajorityLease {
       Supplier<MembershipView> view,
       Majority majority,
       LeaseTerms terms,
+      boolean promises,
       LongSupplier clock,
       LongSupplier unpausedClock) {
     this.system = system;
@@ -80,10 +86,11 @@ public final class MajorityLease {
     this.terms = terms;
     this.clock = clock;
     this.unpausedClock = unpausedClock;
-    this.state = new LeaseState(majority, terms, unpausedClock.getAsLong());
+    this.confirmations = new Confirmations(majority, terms, promises);
+    this.state = new LeaseState(majority, terms, confirmations, unpausedClock.getAsLong());
+    this.renewals = new Renewals(majority, terms, confirmations, promises);
     this.exchange = new CompatibilityExchange(system);
     this.expiresAt = clock.getAsLong();
-    this.lastRenewalAt = clock.getAsLong() - terms.term().toMillis();
   }
 
   /**
@@ -124,20 +131,27 @@ public final class MajorityLease {
     return status.subscribe(change -> listener.accept(change.status()));
   }
 
+  /**
+   * Declares work that runs under the lease.
+   *
+   * @param fenced returns whether a database rejects the work's writes after a takeover. Other work
+   *     gets more time to finish on an isolated node, which delays an early removal
+   */
+  public void addWork(BooleanSupplier fenced) {
+    work.add(fenced);
+  }
+
   private synchronized void check() {
     MembershipView members = view.get();
     long now = clock.getAsLong();
     LeaseState.Status stateStatus = state.update(members, now, unpausedClock.getAsLong());
     expiresAt = state.expiresAt(members, now);
     publish(stateStatus, now);
-    boolean due = now - lastRenewalAt >= terms.term().toMillis() / RENEWALS_PER_TERM;
-    if (due) {
-      lastRenewalAt = now;
-    }
-    members.members().stream()
-        .filter(member -> !member.id().equals(members.self()))
-        .filter(member -> due || state.isNew(member))
-        .forEach(member -> requestConfirmation(member, members, now));
+    boolean fenced = work.stream().allMatch(BooleanSupplier::getAsBoolean);
+    Promise promise = terms.promise(renewals.roundTripMillis(), fenced);
+    renewals
+        .due(members, promise, now)
+        .forEach((member, witness) -> requestConfirmation(member, witness, promise, now));
   }
 
   private void publish(LeaseState.Status stateStatus, long now) {
@@ -146,7 +160,7 @@ public final class MajorityLease {
         switch (stateStatus) {
           case HELD -> new LeaseStatus.Held();
           case LOST -> last.status() instanceof LeaseStatus.Lost ? last.status() : lost(now);
-          case REMOVED -> new LeaseStatus.Lost(Duration.ZERO);
+          case ISOLATED, REMOVED -> new LeaseStatus.Lost(Duration.ZERO);
         };
     if (!next.equals(last.status())) {
       status.publish(new Change(last.version() + 1, next));
@@ -160,28 +174,33 @@ public final class MajorityLease {
   private LeaseStatus lost(long now) {
     Duration maxOverrun = terms.gracePeriod().plus(terms.stopTimeout());
     return new LeaseStatus.Lost(
-        now - expiresAt > maxOverrun.toMillis() ? Duration.ZERO : terms.stopTimeout());
+        now - confirmations.majorityExpiresAt(view.get(), now) > maxOverrun.toMillis()
+            ? Duration.ZERO
+            : terms.stopTimeout());
   }
 
-  private void requestConfirmation(Member member, MembershipView members, long now) {
+  private void requestConfirmation(NodeId member, boolean witness, Promise promise, long now) {
     var unused =
         exchange
-            .confirmsMembership(address(member), members.self())
-            .whenComplete(
-                (confirms, failure) -> {
-                  if (Boolean.TRUE.equals(confirms)) {
-                    onConfirmed(member, now);
+            .confirmsMembership(address(member), view.get().self(), promise.holdMillis(), witness)
+            .thenAccept(
+                confirms -> {
+                  if (confirms) {
+                    onConfirmed(member, witness, promise, now);
                   }
                 });
   }
 
-  private synchronized void onConfirmed(Member member, long requestedAtMillis) {
-    state.onConfirmed(member.id(), requestedAtMillis);
-    expiresAt = state.expiresAt(view.get(), clock.getAsLong());
+  private synchronized void onConfirmed(
+      NodeId member, boolean witness, Promise promise, long requestedAt) {
+    long now = clock.getAsLong();
+    confirmations.add(member, requestedAt, promise);
+    renewals.onConfirmed(member, witness, requestedAt, now);
+    expiresAt = state.expiresAt(view.get(), now);
   }
 
-  private Address address(Member member) {
-    return HostPort.parse("member address", member.id().address())
+  private Address address(NodeId member) {
+    return HostPort.parse("member address", member.address())
         .addressLike(Cluster.get(system).selfMember().address());
   }
 }

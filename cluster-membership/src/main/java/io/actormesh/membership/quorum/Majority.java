@@ -4,10 +4,13 @@ import com.typesafe.config.Config;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 
@@ -84,6 +87,25 @@ public final class Majority {
   }
 
   /**
+   * Returns how many of the leading members must side with this node for that side to survive. The
+   * result exceeds the size of the list if even all members are not enough, and is 1 if the
+   * strategy is not count-based.
+   */
+  public int neededOf(NodeId self, List<Member> others) {
+    if (!isCountBased()) {
+      return 1;
+    }
+    List<String> all = new ArrayList<>(List.of(self.address()));
+    others.forEach(other -> all.add(other.id().address()));
+    int local = 1;
+    while (local <= all.size()
+        && !survives(all.subList(0, local), all.subList(local, all.size()))) {
+      local++;
+    }
+    return local - 1;
+  }
+
+  /**
    * Returns whether this node is on the surviving side. Always true if the strategy is not
    * {@linkplain #isCountBased count-based}.
    */
@@ -94,11 +116,15 @@ public final class Majority {
   /**
    * Returns whether this node is on the surviving side even in the worst case, in which all joining
    * members on the other side have moved to up and all leaving members on this side have left.
+   *
+   * @param inContact tests whether the member with an address is known to be on this side. In a
+   *     large cluster, members on the other side appear reachable until this side monitors them
    */
-  public boolean hasCertainMajority(MembershipView view) {
-    return !isCountBased()
-        || survives(
-            members(view, true, Set.of(MemberStatus.UP)), members(view, false, POSSIBLE_VOTERS));
+  public boolean hasCertainMajority(MembershipView view, Predicate<String> inContact) {
+    List<String> local = members(view, true, Set.of(MemberStatus.UP));
+    List<String> remote = new ArrayList<>(members(view, false, POSSIBLE_VOTERS));
+    members(view, true, POSSIBLE_VOTERS).stream().filter(inContact.negate()).forEach(remote::add);
+    return !isCountBased() || survives(local.stream().filter(inContact).toList(), remote);
   }
 
   private static boolean isLarger(Collection<String> local, Collection<String> remote) {

@@ -30,12 +30,25 @@ class ClusterConfigTest {
         .isFalse();
     assertThat(config.getString("pekko.cluster.downing-provider-class"))
         .endsWith("SplitBrainResolverProvider");
-    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after")).hasSeconds(7);
+    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after"))
+        .hasSeconds(10);
+    assertThat(config.getDuration("pekko.cluster.down-removal-margin")).hasSeconds(15);
     assertThat(config.getString("pekko.cluster.app-version")).isEqualTo("1.4.2");
     assertThat(config.getBoolean("pekko.coordinated-shutdown.exit-jvm")).isTrue();
     assertThat(
             config.getDuration("pekko.coordinated-shutdown.phases.before-service-unbind.timeout"))
         .isGreaterThan(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void explicitValuesKeepTheirMeaning() {
+    Config explicit =
+        config("cluster { split-brain.stable-after = 7s, failure-detector.acceptable-pause = 1s }");
+
+    assertThat(explicit.getDuration("pekko.cluster.split-brain-resolver.stable-after"))
+        .hasSeconds(7);
+    assertThat(explicit.getDuration("pekko.cluster.failure-detector.heartbeat-interval"))
+        .hasMillis(500);
   }
 
   @Test
@@ -86,7 +99,7 @@ class ClusterConfigTest {
   }
 
   private static Duration stableAfter(Config config) {
-    return config.getDuration("pekko.cluster.split-brain-resolver.stable-after");
+    return config.getDuration(ClusterConfig.STABLE_AFTER);
   }
 
   @Test

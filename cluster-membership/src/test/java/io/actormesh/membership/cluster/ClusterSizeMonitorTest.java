@@ -28,9 +28,10 @@ class ClusterSizeMonitorTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"7, 9, 10", "4, 9, 10", "10, 19, 20", "13, 49, 50", "17, 99, 100", "20, 999, 1000"})
+  @CsvSource({"7, 9, 10", "4, 9, 10", "10, 999, 1000"})
   void warnsWhenClusterIsTooLargeForStableAfter(int seconds, int maxNodes, int tooMany) {
-    ClusterSizeMonitor monitor = new ClusterSizeMonitor(Duration.ofSeconds(seconds));
+    ClusterSizeMonitor monitor =
+        new ClusterSizeMonitor(Duration.ofSeconds(seconds), Duration.ofSeconds(5));
     assertThat(monitor.warning(maxNodes)).isEmpty();
     assertThat(monitor.warning(tooMany))
         .hasValueSatisfying(
@@ -39,7 +40,8 @@ class ClusterSizeMonitorTest {
 
   @Test
   void logsEachExceededSizeThresholdOnce() {
-    ClusterSizeMonitor monitor = new ClusterSizeMonitor(Duration.ofSeconds(7));
+    ClusterSizeMonitor monitor =
+        new ClusterSizeMonitor(Duration.ofSeconds(7), Duration.ofSeconds(5));
     try (LogLines log = LogLines.of(ClusterSizeMonitor.class.getName())) {
       monitor.accept(view(9));
       assertThat(log.count()).isZero();
@@ -48,9 +50,9 @@ class ClusterSizeMonitorTest {
       monitor.accept(view(9));
       monitor.accept(view(10));
       assertThat(log.count()).isEqualTo(1);
-      monitor.accept(view(20));
+      monitor.accept(view(1000));
       assertThat(log.count()).isEqualTo(2);
-      assertThat(log.hasLineContaining("20 nodes", "13 s")).isTrue();
+      assertThat(log.hasLineContaining("1000 nodes", "15 s")).isTrue();
     }
   }
 }

@@ -5,11 +5,14 @@ import static io.actormesh.membership.quorum.Members.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CrashedMembersTest {
@@ -25,7 +28,13 @@ class CrashedMembersTest {
   }
 
   private List<NodeId> removableAt(long millis, String members) {
-    return crashed.removable(view(members), RESPONSIVE, millis);
+    MembershipView view = view(members);
+    Set<String> reachable =
+        view.members().stream()
+            .filter(Member::reachable)
+            .map(member -> member.id().address())
+            .collect(Collectors.toSet());
+    return crashed.removable(view, reachable, millis);
   }
 
   @Test
@@ -60,8 +69,14 @@ class CrashedMembersTest {
 
   @Test
   void partiallyReachableMemberIsLeftToSplitBrainResolver() {
-    assertThat(removableAt(0, "1 -2 3")).isEmpty();
-    assertThat(removableAt(60_000, "1 -2 3")).isEmpty();
+    assertThat(crashed.removable(view("1 -2 3"), RESPONSIVE, 0)).isEmpty();
+    assertThat(crashed.removable(view("1 -2 3"), RESPONSIVE, 60_000)).isEmpty();
+  }
+
+  @Test
+  void minorityThatHasNoticedOnlyPartOfTheOtherSideRemovesNoMembers() {
+    assertThat(crashed.removable(view("1 2 3 4 -5"), RESPONSIVE, 0)).isEmpty();
+    assertThat(crashed.removable(view("1 2 3 4 -5"), RESPONSIVE, 60_000)).isEmpty();
   }
 
   @Test

@@ -21,8 +21,9 @@ class PauseAwareFailureDetectorTest {
           .getConfig("pekko.cluster.failure-detector");
 
   private long nowMillis = 1_000_000;
+  private double slowdown = 1;
   private final PauseAwareFailureDetector detector =
-      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis);
+      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis, () -> slowdown);
 
   @BeforeEach
   void receiveRegularHeartbeats() {
@@ -58,6 +59,28 @@ class PauseAwareFailureDetectorTest {
       polls++;
     }
     assertThat(polls).isBetween(6, 12);
+  }
+
+  @Test
+  void starvationLengthensTheAcceptablePauseUpToALimit() {
+    slowdown = 1_000;
+    assertThat(staysAvailableFor(Duration.ofSeconds(35))).isTrue();
+    assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
+  }
+
+  @Test
+  void busyMachineDoesNotDelayDetection() {
+    slowdown = 5;
+    assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
+  }
+
+  @Test
+  void suspicionEndsOnlyWithAHeartbeat() {
+    assertThat(staysAvailableFor(Duration.ofSeconds(4))).isFalse();
+    slowdown = 60;
+    assertThat(detector.isAvailable()).isFalse();
+    detector.heartbeat();
+    assertThat(detector.isAvailable()).isTrue();
   }
 
   private boolean staysAvailableFor(Duration silence) {

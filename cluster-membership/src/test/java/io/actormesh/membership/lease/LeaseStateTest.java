@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.LeaseState.Status;
+import io.actormesh.membership.lease.LeaseTerms.Promise;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.Map;
@@ -20,11 +22,22 @@ class LeaseStateTest {
       LeaseTerms.of(Duration.ofSeconds(5), Duration.ofSeconds(7));
   private static final MembershipView ALL_REACHABLE = view("1 2 3 4 5");
 
-  private final LeaseState lease = lease("keep-majority");
+  private static final Promise PROMISE = TERMS.promise(0, true);
 
-  private static LeaseState lease(String strategy) {
-    return new LeaseState(
-        Majority.of(ConfigFactory.parseString("active-strategy = " + strategy)), TERMS, 0);
+  private Confirmations confirmations = new Confirmations(majority("keep-majority"), TERMS, false);
+  private LeaseState lease = new LeaseState(majority("keep-majority"), TERMS, confirmations, 0);
+
+  private static Majority majority(String strategy) {
+    return Majority.of(ConfigFactory.parseString("active-strategy = " + strategy));
+  }
+
+  private void use(String strategy, boolean promises) {
+    confirmations = new Confirmations(majority(strategy), TERMS, promises);
+    lease = new LeaseState(majority(strategy), TERMS, confirmations, 0);
+  }
+
+  private void confirm(NodeId member, long requestedAt) {
+    confirmations.add(member, requestedAt, PROMISE);
   }
 
   /**
@@ -40,11 +53,11 @@ class LeaseStateTest {
 
   @Test
   void leaseExpiresOneTermAfterMajorityWasQueried() {
-    lease.onConfirmed(id("2"), 1_000);
+    confirm(id("2"), 1_000);
     assertThat(lease.expiresAt(ALL_REACHABLE, 1_000)).isLessThan(0);
-    lease.onConfirmed(id("3"), 3_000);
+    confirm(id("3"), 3_000);
     assertThat(lease.expiresAt(ALL_REACHABLE, 3_000)).isEqualTo(1_000 + 5_000);
-    lease.onConfirmed(id("4"), 4_000);
+    confirm(id("4"), 4_000);
     assertThat(lease.expiresAt(ALL_REACHABLE, 4_000)).isEqualTo(3_000 + 5_000);
   }
 
@@ -56,14 +69,14 @@ class LeaseStateTest {
 
   @Test
   void leaseIsLostWhenMajorityIsUnresponsiveOrUnreachableForGracePeriod() {
-    lease.onConfirmed(id("2"), 0);
-    lease.onConfirmed(id("3"), 0);
+    confirm(id("2"), 0);
+    confirm(id("3"), 0);
     assertThat(lease.update(ALL_REACHABLE, 5_000, 5_000)).isEqualTo(Status.HELD);
     assertThat(lease.update(ALL_REACHABLE, 5_500, 5_500)).isEqualTo(Status.HELD);
     assertThat(lease.update(ALL_REACHABLE, 6_000, 6_000)).isEqualTo(Status.LOST);
 
-    lease.onConfirmed(id("2"), 7_000);
-    lease.onConfirmed(id("3"), 7_000);
+    confirm(id("2"), 7_000);
+    confirm(id("3"), 7_000);
     assertThat(lease.update(ALL_REACHABLE, 7_000, 7_000)).isEqualTo(Status.HELD);
     assertThat(lease.update(view("1 2 -3 -4 -5"), 7_999, 7_999)).isEqualTo(Status.HELD);
     assertThat(lease.update(view("1 2 -3 -4 -5"), 8_000, 8_000)).isEqualTo(Status.LOST);
@@ -71,8 +84,8 @@ class LeaseStateTest {
 
   @Test
   void leaseIsLostWhenAnotherMemberMarksHolderUnreachable() {
-    lease.onConfirmed(id("2"), 0);
-    lease.onConfirmed(id("3"), 0);
+    confirm(id("2"), 0);
+    confirm(id("3"), 0);
     MembershipView suspected =
         view("1 2 3 -4 -5").withUnreachable(Map.of(id("1"), Set.of(id("4"), id("5"))));
     assertThat(lease.update(ALL_REACHABLE, 0, 0)).isEqualTo(Status.HELD);
@@ -81,26 +94,63 @@ class LeaseStateTest {
 
   @Test
   void pausedProcessGetsFullGracePeriodToRenewLease() {
-    lease.onConfirmed(id("2"), 0);
-    lease.onConfirmed(id("3"), 0);
+    confirm(id("2"), 0);
+    confirm(id("3"), 0);
     assertThat(lease.update(ALL_REACHABLE, 1_000, 1_000)).isEqualTo(Status.HELD);
     // The lease has expired when the process resumes, so no new work may start.
     assertThat(lease.expiresAt(ALL_REACHABLE, 31_000)).isLessThan(31_000);
     assertThat(lease.update(ALL_REACHABLE, 31_000, 1_500)).isEqualTo(Status.HELD);
-    lease.onConfirmed(id("2"), 31_100);
-    lease.onConfirmed(id("3"), 31_100);
+    confirm(id("2"), 31_100);
+    confirm(id("3"), 31_100);
     assertThat(lease.update(ALL_REACHABLE, 31_200, 1_700)).isEqualTo(Status.HELD);
   }
 
   @Test
-  void reachableMemberIsNewUntilItsFirstConfirmation() {
-    MembershipView three = view("1 2 -3");
-    assertThat(lease.isNew(three.member(id("2")).orElseThrow())).isTrue();
-    assertThat(lease.isNew(three.member(id("3")).orElseThrow())).isFalse();
+  void isolatedNodeStopsBeforeItsPromiseExpires() {
+    use("keep-majority", true);
+    confirm(id("2"), 0);
+    confirm(id("3"), 0);
+    confirm(id("2"), 1_000);
+    assertThat(lease.expiresAt(ALL_REACHABLE, 1_000)).isEqualTo(2_500);
+    assertThat(lease.update(ALL_REACHABLE, 2_500, 2_500)).isEqualTo(Status.HELD);
+    assertThat(lease.update(ALL_REACHABLE, 3_250, 3_250)).isEqualTo(Status.HELD);
+    assertThat(lease.update(ALL_REACHABLE, 3_500, 3_500)).isEqualTo(Status.ISOLATED);
+    assertThat(1_000 + PROMISE.holdMillis()).isEqualTo(4_000);
 
-    lease.onConfirmed(id("2"), 0);
+    confirm(id("4"), 3_600);
+    assertThat(lease.update(ALL_REACHABLE, 3_750, 3_750)).isEqualTo(Status.HELD);
+  }
 
-    assertThat(lease.isNew(three.member(id("2")).orElseThrow())).isFalse();
+  @Test
+  void pausedProcessKeepsItsWorkButStartsNoneAfterItsPromise() {
+    use("keep-majority", true);
+    confirm(id("2"), 0);
+    confirm(id("3"), 0);
+    assertThat(lease.update(ALL_REACHABLE, 500, 500)).isEqualTo(Status.HELD);
+    assertThat(lease.update(ALL_REACHABLE, 4_500, 1_000)).isEqualTo(Status.HELD);
+    assertThat(lease.expiresAt(ALL_REACHABLE, 4_500)).isLessThan(4_500);
+  }
+
+  @Test
+  void joiningMemberDoesNotRenewThePromise() {
+    use("keep-majority", true);
+    confirm(id("2"), 0);
+    confirm(id("4"), 3_000);
+    assertThat(lease.expiresAt(view("1 2 3 4j"), 3_000)).isEqualTo(1_500);
+  }
+
+  @Test
+  void nodeOfTwoPromisesNothing() {
+    use("keep-majority", true);
+    confirm(id("2"), 0);
+    assertThat(lease.expiresAt(view("1 2"), 0)).isEqualTo(5_000);
+  }
+
+  @Test
+  void promiseGrowsWithSlowResponsesAndGivesUnfencedWorkItsStopTimeout() {
+    assertThat(TERMS.promise(500, true).termMillis()).isEqualTo(3_500);
+    assertThat(TERMS.promise(60_000, true).termMillis()).isEqualTo(5_000);
+    assertThat(TERMS.promise(0, false)).isEqualTo(new Promise(1_500, 6_000));
   }
 
   @Test
@@ -113,9 +163,9 @@ class LeaseStateTest {
 
   @Test
   void oneConfirmationSufficesIfStrategyIsNotCountBased() {
-    LeaseState oldest = lease("keep-oldest");
-    oldest.onConfirmed(id("5"), 2_000);
-    assertThat(oldest.expiresAt(ALL_REACHABLE, 2_000)).isEqualTo(7_000);
-    assertThat(oldest.expiresAt(view("1 -2"), 9_000)).isEqualTo(14_000);
+    use("keep-oldest", false);
+    confirm(id("5"), 2_000);
+    assertThat(lease.expiresAt(ALL_REACHABLE, 2_000)).isEqualTo(7_000);
+    assertThat(lease.expiresAt(view("1 -2"), 9_000)).isEqualTo(14_000);
   }
 }

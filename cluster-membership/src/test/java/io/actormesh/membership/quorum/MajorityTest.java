@@ -48,7 +48,8 @@ class MajorityTest {
     "100l 200 300 -400l, true",
   })
   void majorityIsCertainIfNoPendingMembershipChangeCanOverturnIt(String members, boolean certain) {
-    assertThat(majority("keep-majority", 0).hasCertainMajority(view(members))).isEqualTo(certain);
+    assertThat(majority("keep-majority", 0).hasCertainMajority(view(members), address -> true))
+        .isEqualTo(certain);
   }
 
   @ParameterizedTest

@@ -188,10 +188,7 @@ final class NodeConfig {
         new ClusterAddress(
             settings.node().host(), cluster.port(), settings.node().bindHost(), cluster.bindPort()),
         settings.node().version(),
-        new SplitBrain(
-            config.getString("split-brain.strategy"),
-            cluster.stableAfter(),
-            config.getInt("split-brain.quorum-size")),
+        SplitBrain.from(config),
         config.getDuration("failure-detector.heartbeat-interval"),
         cluster.heartbeatPause(),
         actormesh.getDuration("discovery.seed-timeout"),

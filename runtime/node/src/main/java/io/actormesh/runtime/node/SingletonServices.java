@@ -75,6 +75,7 @@ final class SingletonServices {
     this.membership = membership;
     this.clients = clients;
     this.lease = membership.lease();
+    lease.addWork(running::isEmpty);
   }
 
   /** Returns the cluster role of the nodes that can run the given service. */

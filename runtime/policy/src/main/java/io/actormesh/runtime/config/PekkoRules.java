@@ -90,6 +90,7 @@ final class PekkoRules {
   private void remoting() {
     honored(DEFAULT, ARTERY, "bind.bind-timeout", "log-frame-size-exceeding");
     honored(DEFAULT, ARTERY, "propagate-harmless-quarantine-events");
+    honored(DEFAULT, ARTERY + "advanced.", "handshake-timeout", "inject-handshake-interval");
     replaced(FIXED, ARTERY + "transport", "actormesh.cluster.tls.enabled");
     replaced(UNUSED, ARTERY + "ssl", "actormesh.cluster.tls");
     honored(MERGED, ARTERY + "ssl.rotating-keys-engine.", "protocol", "enabled-algorithms");
@@ -106,6 +107,7 @@ final class PekkoRules {
     honored(DEFAULT, CLUSTER, "unreachable-nodes-reaper-interval", "periodic-tasks-initial-delay");
     honored(DEFAULT, CLUSTER, "retry-unsuccessful-join-after", "jmx.multi-mbeans-in-same-jvm");
     honored(DEFAULT, CLUSTER, "log-info", "split-brain-resolver.down-all-when-unstable");
+    honored(DEFAULT, CLUSTER, "down-removal-margin");
     replaced(FIXED, CLUSTER + "downing-provider-class", "actormesh.cluster.split-brain");
     for (String key : List.of("implementation-class", "min-std-deviation")) {
       replaced(FIXED, CLUSTER + "failure-detector." + key, "actormesh.cluster.failure-detector");

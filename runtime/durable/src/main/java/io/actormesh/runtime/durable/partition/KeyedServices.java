@@ -165,6 +165,9 @@ public final class KeyedServices {
     persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
     persistence.serveEntities(definition, ownership);
     labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
+    // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
+    boolean journaled = definition.stores() && node.state().store().isPresent();
+    lease.addWork(() -> journaled && !consumers.isSource(name));
     watch();
     Executor blocking = node.blocking();
     return CompletableFuture.runAsync(

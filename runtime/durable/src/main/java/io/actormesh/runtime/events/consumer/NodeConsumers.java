@@ -182,6 +182,12 @@ public final class NodeConsumers implements Consumers {
             .map(ConsumerSettings::name));
   }
 
+  /** Returns whether this node runs a consumer of the given service's events. */
+  public boolean isSource(String service) {
+    return consumers.values().stream()
+        .anyMatch(consumer -> consumer.settings().service().equals(service));
+  }
+
   /** Returns whether this node runs a consumer or has seen one in the database. */
   public boolean anyKnown() {
     return !consumers.isEmpty() || watch.anyRegistered();
