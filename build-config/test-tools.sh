@@ -47,6 +47,8 @@ need_chromium() { has chromium || has chromium-browser || has google-chrome || i
 
 need_iproute2() { has ip || install_package iproute2; }
 
+need_nftables() { has nft || install_package nftables; }
+
 need_promtool() {
   PATH=$PATH:$cache/prometheus/usr/bin
   has promtool || unpack prometheus prometheus

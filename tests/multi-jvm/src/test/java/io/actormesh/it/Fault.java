@@ -29,6 +29,8 @@ record Fault(Kind kind, int node, int other, Duration duration) {
     PAIR_DISCONNECTED,
     /** Traffic from the node to the other node is dropped. The opposite direction still works. */
     ONE_WAY,
+    /** A firewall resets the other nodes' connections to the node, as if its process had died. */
+    REJECTED,
     /** The node's process is killed. */
     KILLED,
     /** The node's open connections are broken. */

@@ -27,6 +27,8 @@ final class NamespacedMesh implements FaultyMesh {
 
   static final String ARCHIVES = "jvm-mesh.class-archive";
 
+  static final String PROFILE = "actormesh.cluster.profile";
+
   /** The start of the line that shows in each node's log when a fault began. */
   static final String FAULT_MARKER = "Injecting the fault ";
 
@@ -118,7 +120,7 @@ final class NamespacedMesh implements FaultyMesh {
     command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(
         List.of(
-            "-Dactormesh.cluster.profile=fast",
+            "-D" + PROFILE + "=" + System.getProperty(PROFILE),
             "-Dactormesh.warm-up=0s",
             "-Dactormesh.admin.tls=off",
             "-Dactormesh.admin.read=open"));
@@ -158,6 +160,7 @@ final class NamespacedMesh implements FaultyMesh {
       case PAIR_ISOLATED -> cut(Set.of(fault.node(), fault.other()), all);
       case PAIR_DISCONNECTED -> cut(Set.of(fault.node()), Set.of(fault.other()));
       case ONE_WAY -> network.cut(fault.node(), fault.other());
+      case REJECTED -> network.reject(fault.node());
       case KILLED -> processes.get(fault.node()).destroyForcibly();
       case CONNECTIONS_LOST, SLOW ->
           throw new IllegalArgumentException(fault + " is only supported by the testkit's network");

@@ -28,6 +28,7 @@ final class NodeNetwork {
   private static final int UNUSED_HARDWARE_ADDRESS = 0xff;
 
   private final int nodes;
+  private final List<Integer> rejecting = new ArrayList<>();
 
   NodeNetwork(int nodes) {
     this.nodes = nodes;
@@ -69,7 +70,30 @@ final class NodeNetwork {
     ip(List.of("-n", namespace(from)), route(to, UNUSED_HARDWARE_ADDRESS));
   }
 
+  /** Resets all connections from other nodes to a node, which itself sees only silence. */
+  void reject(int node) {
+    String peers = address(0) + "-" + address(nodes - 1);
+    nft(
+        node,
+        """
+        table ip firewall {
+          chain in { type filter hook input priority 0; iif eth0 ip saddr %s meta l4proto tcp reject with tcp reset; }
+          chain out { type filter hook output priority 0; oif eth0 ip daddr %s tcp flags & rst == 0 drop; }
+        }
+        """
+            .formatted(peers, peers));
+    rejecting.add(node);
+  }
+
+  private static void nft(int node, String rules) {
+    List<String> command = new ArrayList<>(inNamespace(node));
+    command.addAll(List.of("nft", "-f", "-"));
+    run(command, rules);
+  }
+
   void heal() {
+    rejecting.forEach(node -> nft(node, "flush ruleset\n"));
+    rejecting.clear();
     IntStream.range(0, nodes).forEach(this::heal);
   }
 

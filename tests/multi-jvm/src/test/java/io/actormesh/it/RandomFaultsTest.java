@@ -53,7 +53,7 @@ class RandomFaultsTest {
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void acknowledgedCallsRunOnceAndSingletonNeverRunsConcurrently(JvmMesh mesh) throws Exception {
     TestkitMesh nodes = new TestkitMesh(mesh, dataDirectory);
-    var kinds = EnumSet.complementOf(EnumSet.of(Kind.ONE_WAY));
+    var kinds = EnumSet.complementOf(EnumSet.of(Kind.ONE_WAY, Kind.REJECTED));
     FaultRun.run(nodes, Fault.random(SEED, FAULTS, nodes.size(), kinds), "seed " + SEED);
   }
 
@@ -103,8 +103,8 @@ class RandomFaultsTest {
                 .filter(peer -> peer != node)
                 .forEach(peer -> mesh.network().drop(node, peer));
         case SLOW -> mesh.network().delay(node, other, Duration.ofMillis(700));
-        case ONE_WAY ->
-            throw new IllegalArgumentException("The testkit does not support one-way partitions");
+        case ONE_WAY, REJECTED ->
+            throw new IllegalArgumentException("The testkit does not support " + fault);
       }
     }
 

@@ -35,6 +35,8 @@ class RealNetworkTest {
 
   @TempDir Path folder;
 
+  private String profile = "fast";
+
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void isolatedFirstSeedDoesNotFormSecondMeshAndRejoins() throws Exception {
@@ -59,6 +61,19 @@ class RealNetworkTest {
     run(3, List.of(new Fault(Kind.ONE_WAY, 0, 1, Duration.ofSeconds(3))));
   }
 
+  /** The first seed runs the singleton, and its client keeps calling it during the fault. */
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  void liveNodeBehindRejectingFirewallStopsBeforeItIsRemovedEarly() throws Exception {
+    Prerequisites.require(succeeds("nft", "list", "ruleset"), "nft (nftables) and root");
+    profile = "standard";
+    run(3, List.of(new Fault(Kind.REJECTED, 0, 0, Duration.ofSeconds(14))));
+    assertThat(
+            Files.readString(folder.resolve("node-1.log"))
+                + Files.readString(folder.resolve("node-2.log")))
+        .contains("its lease has expired", "ENTRY ");
+  }
+
   @Tag("soak")
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
@@ -71,10 +86,12 @@ class RealNetworkTest {
 
   private void run(int nodes, List<Fault> faults) throws Exception {
     Prerequisites.require(
-        canCreateNamespaces(), "network namespaces (Linux, root, ip and unshare)");
+        succeeds("ip", "link", "add", "mesh", "type", "bridge"),
+        "network namespaces (Linux, root, ip and unshare)");
     List<String> command = new ArrayList<>(NodeNetwork.isolated());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-D" + ARCHIVES + "=" + System.getProperty(ARCHIVES, ""));
+    command.add("-D" + NamespacedMesh.PROFILE + "=" + profile);
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(NamespacedMesh.class.getName());
     command.addAll(List.of(Integer.toString(nodes), folder.toString()));
@@ -102,9 +119,10 @@ class RealNetworkTest {
     }
   }
 
-  private static boolean canCreateNamespaces() throws InterruptedException {
+  /** Returns whether a command succeeds in a new network namespace. */
+  private static boolean succeeds(String... arguments) throws InterruptedException {
     List<String> command = new ArrayList<>(NodeNetwork.isolated());
-    command.addAll(List.of("ip", "link", "add", "mesh", "type", "bridge"));
+    command.addAll(List.of(arguments));
     try {
       return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
     } catch (IOException e) {
