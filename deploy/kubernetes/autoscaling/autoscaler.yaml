@@ -7,7 +7,6 @@ spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: greeter }
   # Must be at least discovery.required-nodes, or the cluster cannot form again after a full shutdown.
   minReplicas: 3
-  # For more than 9 nodes, increase cluster.split-brain.stable-after.
   maxReplicas: 9
   metrics:
     # The number of calls that a node is processing, averaged over two minutes. Set the target to the concurrency that
