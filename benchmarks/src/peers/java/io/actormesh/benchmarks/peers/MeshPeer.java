@@ -1,5 +1,7 @@
 package io.actormesh.benchmarks.peers;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.Backends;
 import io.actormesh.benchmarks.calls.BenchConfig;
 import io.actormesh.benchmarks.calls.Echo;
@@ -16,36 +18,68 @@ import java.util.function.IntFunction;
 /**
  * The Actormesh contender, with all features that are enabled by default.
  *
+ * @param contract the contract of the service that echoes a text
  * @param inline whether the caller handles replies on its event loop, as the other contenders do
  */
-record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline) implements Peer.Transport {
+record MeshPeer(ServiceContract<Echo.Command> contract, boolean inline, Workload workload) implements Peer.Transport {
 
   @Override
   public int serve(int first) {
-    return node(first).host(contract, Echo::create).start().clusterPort();
+    MeshNodeBuilder node =
+        workload == Workload.ORDER
+            ? node(first).host(OrderEcho.CONTRACT, OrderEcho::create)
+            : node(first).host(contract, Echo::create);
+    return node.start().clusterPort();
   }
 
   @Override
   public IntFunction<CompletionStage<Echo.Said>> calls(List<Integer> ports) throws Exception {
     MeshNode node = node(ports.get(0)).start();
-    Backends.await(
-        "both backend nodes",
-        () ->
-            node.services().lookup(contract.name()).stream()
-                    .filter(endpoint -> endpoint.selectable())
-                    .count()
-                == ports.size());
-    ServiceClient<Echo.Command> client =
-        inline ? node.client(contract).inline() : node.client(contract);
+    if (workload == Workload.ORDER) {
+      ServiceClient<OrderEcho.Command> orders = client(node, OrderEcho.CONTRACT, ports.size());
+      return number ->
+          orders
+              .<OrderEcho.Order>ask(replyTo -> new OrderEcho.Place(OrderEcho.order(number), replyTo))
+              .thenApply(order -> new Echo.Said(order.id(), order.number()));
+    }
+    ServiceClient<Echo.Command> client = client(node, contract, ports.size());
     return number -> client.ask(replyTo -> new Echo.Say(Echo.TEXT, number, replyTo));
   }
 
-  private static MeshNodeBuilder node(int seed) {
+  private <C> ServiceClient<C> client(MeshNode node, ServiceContract<C> service, int servers)
+      throws Exception {
+    Backends.await(
+        "both backend nodes",
+        () ->
+            node.services().lookup(service.name()).stream()
+                    .filter(endpoint -> endpoint.selectable())
+                    .count()
+                == servers);
+    return inline ? node.client(service).inline() : node.client(service);
+  }
+
+  private MeshNodeBuilder node(int seed) {
     Map<String, String> environment =
         new TreeMap<>(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "", "MESH_ADMIN_PORT", "0"));
     if (seed > 0) {
       environment.put("MESH_SEEDS", "127.0.0.1:" + seed);
     }
-    return MeshNode.builder().config(BenchConfig.mesh()).environment(environment);
+    Config config = BenchConfig.mesh();
+    if (workload == Workload.TEXT_OVER_TLS) {
+      // Armeria adds BoringSSL to this class path. An ordinary node uses the JDK's TLS engine.
+      System.setProperty("io.netty.handler.ssl.noOpenSsl", "true");
+      config = mutualTls().withFallback(config);
+    }
+    return MeshNode.builder().config(config).environment(environment);
+  }
+
+  private static Config mutualTls() {
+    return ConfigFactory.parseMap(
+            Map.of(
+                "enabled", true,
+                "key-file", PeerCertificate.key().getPath(),
+                "certificate-file", PeerCertificate.certificate().getPath(),
+                "authority-file", PeerCertificate.certificate().getPath()))
+        .atPath("actormesh.cluster.tls");
   }
 }

@@ -15,18 +15,26 @@ enum Peer {
   VERTX,
   GRPC,
   ARMERIA,
-  NETTY;
+  NETTY,
+  MESH_TLS,
+  GRPC_TLS,
+  MESH_ORDER,
+  GRPC_ORDER;
 
   Transport transport() {
     return switch (this) {
-      case MESH_INLINE -> new MeshPeer(Echo.LOOP, true);
-      case MESH_EVENT_LOOP -> new MeshPeer(Echo.LOOP, false);
-      case MESH_DISPATCHER -> new MeshPeer(Echo.POOL, false);
+      case MESH_INLINE -> new MeshPeer(Echo.LOOP, true, Workload.TEXT);
+      case MESH_EVENT_LOOP -> new MeshPeer(Echo.LOOP, false, Workload.TEXT);
+      case MESH_DISPATCHER -> new MeshPeer(Echo.POOL, false, Workload.TEXT);
       case PEKKO -> new PekkoPeer();
       case VERTX -> new VertxPeer();
-      case GRPC -> new GrpcPeer();
+      case GRPC -> new GrpcPeer(Workload.TEXT);
       case ARMERIA -> new ArmeriaPeer();
       case NETTY -> new NettyPeer();
+      case MESH_TLS -> new MeshPeer(Echo.POOL, false, Workload.TEXT_OVER_TLS);
+      case GRPC_TLS -> new GrpcPeer(Workload.TEXT_OVER_TLS);
+      case MESH_ORDER -> new MeshPeer(Echo.POOL, false, Workload.ORDER);
+      case GRPC_ORDER -> new GrpcPeer(Workload.ORDER);
     };
   }
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * Compares Actormesh with other RPC libraries for calls from one JVM to two others, with 64, 512
  * and 1 calls in flight. Each contender has three dedicated JVMs, which stay up for the whole run.
  * Rounds are interleaved so that background load on the machine affects all contenders equally. CPU
- * time and allocation cover all three JVMs, excluding JIT compiler threads.
+ * time and allocation cover all three JVMs, excluding JIT compiler threads. Actormesh and gRPC
+ * also run with mutual TLS and with a larger message; see {@link Workload}.
  *
  * <p>Arguments: seconds per measurement (default 4), number of rounds (default 3), contenders
  * (default all).
@@ -63,6 +64,7 @@ public final class PeerBenchmark {
     double seconds = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 4;
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
     List<String> names = Stream.of(arguments).skip(2).toList();
+    PeerCertificate.create();
     List<Contender> contenders = new ArrayList<>();
     for (Peer peer : Peer.values()) {
       if (names.isEmpty() || names.contains(peer.label())) {

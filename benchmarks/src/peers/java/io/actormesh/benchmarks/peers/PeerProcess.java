@@ -37,6 +37,8 @@ final class PeerProcess {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
     command.addAll(JVM_OPTIONS);
+    String folder = PeerCertificate.FOLDER_PROPERTY;
+    command.add("-D" + folder + "=" + System.getProperty(folder, ""));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), PeerJvm.class.getName()));
     command.addAll(List.of(arguments));
     process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
