@@ -260,19 +260,30 @@ final class RoutedClient<C> implements ServiceClient<C> {
       Outcome outcome,
       boolean completeInline,
       boolean asStatus) {
+    Runnable completion = () -> completeWithoutContext(call, future, outcome, asStatus);
     if (completeInline) {
-      // A local instance replies while its call context is active. Clear the context so that calls
-      // made by a callback do not inherit it.
-      CallContext previous = AmbientContext.enter(null);
-      try {
-        completeNow(call, future, outcome, asStatus);
-      } finally {
-        AmbientContext.leave(previous);
+      completion.run();
+    } else if (call.delivery != null || !future.tryHandOff(completion)) {
+      // The outcome of a delivery's call is always recorded on the callback pool.
+      if (isRemoteReply(call, outcome)) {
+        completions.addReply(completion);
+      } else {
+        completions.add(completion);
       }
-    } else if (isRemoteReply(call, outcome)) {
-      completions.addReply(() -> completeNow(call, future, outcome, asStatus));
-    } else {
-      completions.add(() -> completeNow(call, future, outcome, asStatus));
+    }
+  }
+
+  /**
+   * Completes the future without the call context of the current thread, so that calls made by a
+   * callback do not inherit it. A local instance replies, and a handler waits, within its context.
+   */
+  private void completeWithoutContext(
+      Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean asStatus) {
+    CallContext previous = AmbientContext.enter(null);
+    try {
+      completeNow(call, future, outcome, asStatus);
+    } finally {
+      AmbientContext.leave(previous);
     }
   }
 
