@@ -22,6 +22,7 @@ public final class ScaleBenchmark {
 
   private static final int LINKS = 31;
   private static final int SERVICES = 500;
+  private static final int BURST = 64;
   private static final int ENDPOINTS = 10_000;
   private static final int CONNECTIONS = 2_000;
 
@@ -48,9 +49,15 @@ public final class ScaleBenchmark {
     ClosedLoop.run(large::call, 64, warmUp);
     long perEndpoint = (heap() - before) / ENDPOINTS;
     meshes.add(mesh(ENDPOINTS + " endpoints", large));
-    for (int services : new int[] {1, 50, SERVICES}) {
+    for (int services : new int[] {1, 50}) {
       meshes.add(mesh(services + " services", new SimulatedMesh(servers, 3, 3, services)));
     }
+    // Bursts separate the cost of having many services from the cost of switching between them.
+    SimulatedMesh wide = new SimulatedMesh(servers, 3, 3, SERVICES);
+    meshes.add(mesh(SERVICES + " services", wide));
+    meshes.add(
+        new Contender(
+            SERVICES + " services, bursts", number -> wide.call(number, BURST), List.of()));
     meshes.forEach(mesh -> ClosedLoop.run(mesh.call(), 64, warmUp));
     Comparison comparison = new Comparison(seconds, rounds);
     comparison.measure(meshes, 64, 512);

@@ -135,8 +135,13 @@ final class SimulatedMesh {
 
   /** Calls the next service in round-robin order. */
   CompletionStage<Echo.Said> call(int number) {
+    return call(number, 1);
+  }
+
+  /** Calls the services in round-robin order, each {@code burst} times in a row. */
+  CompletionStage<Echo.Said> call(int number, int burst) {
     ServiceClient<Echo.Command> client =
-        clients.get((next.getAndIncrement() & 0x7fffffff) % clients.size());
+        clients.get(((next.getAndIncrement() & 0x7fffffff) / burst) % clients.size());
     return client.ask(replyTo -> new Echo.Say(Echo.TEXT, number, replyTo));
   }
 }
