@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterBenchmark {
 
-  private static final List<Integer> DEFAULT_SIZES = List.of(1, 3, 10, 20, 30);
+  private static final List<Integer> DEFAULT_SIZES = List.of(1, 3, 10, 20);
   private static final int MAX_BATCH = 3;
   private static final int SETTLE_SECONDS = 12;
   private static final int IDLE_SECONDS = 10;

@@ -74,7 +74,9 @@ public final class ClusterConfig {
     put(artery + "propagate-harmless-quarantine-events", "off");
     // A handshake that times out can quarantine its peer, which then leaves the cluster. A starved
     // node needs more than Pekko's default of 20 s.
-    put(artery + "advanced.handshake-timeout", "3m");
+    put(artery + "advanced.handshake-timeout", "5m");
+    // A starved node would otherwise close new connections before it gets to read them.
+    put("pekko.io.tcp.register-timeout", "5m");
     // Artery repeats the handshake before a message, in case the peer has restarted. At Pekko's
     // default of 1 s, that triples the messages of an idle mesh. A restarted node begins its own.
     put(artery + "advanced.inject-handshake-interval", "10s");

@@ -17,30 +17,31 @@ final class CpuContention {
   static final CpuContention PROCESS = new CpuContention();
 
   /** Several time slices, so that the thread has to compete for the CPU. */
-  private static final long WORK_NANOS = 15_000_000;
+  private static final long WORK_NANOS = 20_000_000;
 
-  private static final long MAX_WORK_MILLIS = 1_000;
+  private static final long MAX_WORK_MILLIS = 1_500;
   private static final long VALID_MILLIS = 2_000;
 
-  /** The time for which the preceding measurement also counts, so that peers can catch up. */
-  private static final long RECOVERY_MILLIS = 2 * VALID_MILLIS + MAX_WORK_MILLIS;
+  /** The time for which a high result counts. Results vary, and peers need time to catch up. */
+  private static final long PEAK_MILLIS = 15_000;
 
   private long measuredAt = Long.MIN_VALUE / 2;
-  private double latest = 1;
-  private double result = 1;
+  private long peakAt = Long.MIN_VALUE / 2;
+  private double peak = 1;
 
   private CpuContention() {}
 
-  /** Returns the elapsed time per unit of CPU time. This method blocks for up to one second. */
+  /** Returns the recent maximum of elapsed time per CPU time. This method blocks briefly. */
   synchronized double slowdown() {
-    long age = PauseAwareClock.monotonicMillis() - measuredAt;
-    if (age >= VALID_MILLIS) {
-      double previous = age < RECOVERY_MILLIS ? latest : 1;
-      latest = measure();
-      result = Math.max(previous, latest);
+    if (PauseAwareClock.monotonicMillis() - measuredAt >= VALID_MILLIS) {
+      double latest = measure();
       measuredAt = PauseAwareClock.monotonicMillis();
+      if (latest >= peak || measuredAt - peakAt >= PEAK_MILLIS) {
+        peak = latest;
+        peakAt = measuredAt;
+      }
     }
-    return result;
+    return peak;
   }
 
   private static double measure() {
@@ -50,12 +51,16 @@ final class CpuContention {
     }
     long startMillis = PauseAwareClock.monotonicMillis();
     long startNanos = threads.getCurrentThreadCpuTime();
-    long elapsedMillis;
+    long elapsedMillis = 0;
+    long longestGapMillis = 0;
     long cpuNanos;
     do {
       cpuNanos = threads.getCurrentThreadCpuTime() - startNanos;
+      long before = elapsedMillis;
       elapsedMillis = PauseAwareClock.monotonicMillis() - startMillis;
-    } while (cpuNanos < WORK_NANOS && elapsedMillis < MAX_WORK_MILLIS);
-    return elapsedMillis * 1e6 / Math.max(1, cpuNanos);
+      longestGapMillis = Math.max(longestGapMillis, elapsedMillis - before);
+    } while (cpuNanos < WORK_NANOS && elapsedMillis - longestGapMillis < MAX_WORK_MILLIS);
+    // One gap is not contention, because it can be a GC pause.
+    return (elapsedMillis - longestGapMillis) * 1e6 / Math.max(1, cpuNanos);
   }
 }

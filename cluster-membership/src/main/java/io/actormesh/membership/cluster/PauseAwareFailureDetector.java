@@ -18,7 +18,8 @@ import scala.concurrent.duration.FiniteDuration;
  * result before reading the heartbeats that arrived during the pause.
  *
  * <p>If this process gets less than a fifth of a core, its peers are probably starved too, so the
- * acceptable pause grows in proportion, up to twelvefold.
+ * acceptable pause grows. It grows with the square of the slowdown, because a starved peer also
+ * accumulates a backlog, and is limited to 60 times the configured value.
  *
  * <p>The observation that slow members tend to falsely suspect healthy members, and should
  * therefore discount their own observations, comes from Armon Dadgar, James Phillips and Jon
@@ -38,7 +39,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
   /** The slowdown that the acceptable pause already allows for. */
   private static final double TOLERATED_SLOWDOWN = 5;
 
-  private static final double MAX_SLOWDOWN = 60;
+  private static final double MAX_FACTOR = 60;
 
   private final PauseAwareClock clock;
   private final DoubleSupplier slowdown;
@@ -79,7 +80,8 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
       suspected = false;
     } else if (!suspected) {
       // The verdict stands until the next heartbeat, even if the contention rises again.
-      double factor = Math.min(MAX_SLOWDOWN, slowdown.getAsDouble()) / TOLERATED_SLOWDOWN;
+      double excess = slowdown.getAsDouble() / TOLERATED_SLOWDOWN;
+      double factor = Math.min(MAX_FACTOR, excess * excess);
       suspected = now - lastAvailableAt >= pauseMillis * (factor - 1);
     }
     return !suspected;

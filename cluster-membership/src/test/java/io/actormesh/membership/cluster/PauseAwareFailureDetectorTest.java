@@ -64,7 +64,7 @@ class PauseAwareFailureDetectorTest {
   @Test
   void starvationLengthensTheAcceptablePauseUpToALimit() {
     slowdown = 1_000;
-    assertThat(staysAvailableFor(Duration.ofSeconds(35))).isTrue();
+    assertThat(staysAvailableFor(Duration.ofSeconds(179))).isTrue();
     assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
   }
 

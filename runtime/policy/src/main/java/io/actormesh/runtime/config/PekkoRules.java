@@ -90,6 +90,7 @@ final class PekkoRules {
   private void remoting() {
     honored(DEFAULT, ARTERY, "bind.bind-timeout", "log-frame-size-exceeding");
     honored(DEFAULT, ARTERY, "propagate-harmless-quarantine-events");
+    honored(DEFAULT, "pekko.io.tcp.", "register-timeout");
     honored(DEFAULT, ARTERY + "advanced.", "handshake-timeout", "inject-handshake-interval");
     replaced(FIXED, ARTERY + "transport", "actormesh.cluster.tls.enabled");
     replaced(UNUSED, ARTERY + "ssl", "actormesh.cluster.tls");
