@@ -41,11 +41,14 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
 
   private static final double MAX_FACTOR = 60;
 
+  /** The time for which a suspicion is reviewed, which covers the default wait for a removal. */
+  private static final long REVIEW_MILLIS = 10_000;
+
   private final PauseAwareClock clock;
   private final DoubleSupplier slowdown;
   private final long pauseMillis;
   private long lastAvailableAt;
-  private boolean suspected;
+  private long extensionMillis;
 
   /**
    * Creates a detector. Pekko calls this constructor reflectively.
@@ -77,14 +80,17 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
     long now = clock.millis();
     if (super.isAvailable()) {
       lastAvailableAt = now;
-      suspected = false;
-    } else if (!suspected) {
-      // The verdict stands until the next heartbeat, even if the contention rises again.
+      extensionMillis = 0;
+      return true;
+    }
+    long overdueMillis = now - lastAvailableAt;
+    // One measurement can fall into a lull, so later ones can still withdraw the suspicion.
+    if (overdueMillis < extensionMillis + REVIEW_MILLIS) {
       double excess = slowdown.getAsDouble() / TOLERATED_SLOWDOWN;
       double factor = Math.min(MAX_FACTOR, excess * excess);
-      suspected = now - lastAvailableAt >= pauseMillis * (factor - 1);
+      extensionMillis = Math.max(extensionMillis, (long) (pauseMillis * (factor - 1)));
     }
-    return !suspected;
+    return overdueMillis < extensionMillis;
   }
 
   private static FiniteDuration duration(Config config, String key) {

@@ -75,8 +75,15 @@ class PauseAwareFailureDetectorTest {
   }
 
   @Test
-  void suspicionEndsOnlyWithAHeartbeat() {
+  void starvationWithdrawsARecentSuspicionButNotAnOldOne() {
     assertThat(staysAvailableFor(Duration.ofSeconds(4))).isFalse();
+    slowdown = 10;
+    assertThat(staysAvailableFor(Duration.ofSeconds(8))).isTrue();
+    assertThat(staysAvailableFor(Duration.ofSeconds(2))).isFalse();
+
+    for (int poll = 0; poll < 50; poll++) {
+      assertThat(staysAvailableFor(Duration.ofMillis(POLL_INTERVAL_MILLIS))).isFalse();
+    }
     slowdown = 60;
     assertThat(detector.isAvailable()).isFalse();
     detector.heartbeat();
