@@ -88,7 +88,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
     if (overdueMillis < extensionMillis + REVIEW_MILLIS) {
       double excess = slowdown.getAsDouble() / TOLERATED_SLOWDOWN;
       double factor = Math.min(MAX_FACTOR, excess * excess);
-      extensionMillis = Math.max(extensionMillis, (long) (pauseMillis * (factor - 1)));
+      extensionMillis = Math.max(0, (long) (pauseMillis * (factor - 1)));
     }
     return overdueMillis < extensionMillis;
   }

@@ -69,6 +69,14 @@ class PauseAwareFailureDetectorTest {
   }
 
   @Test
+  void detectionResumesWhenTheStarvationEnds() {
+    slowdown = 1_000;
+    assertThat(staysAvailableFor(Duration.ofSeconds(20))).isTrue();
+    slowdown = 1;
+    assertThat(detector.isAvailable()).isFalse();
+  }
+
+  @Test
   void busyMachineDoesNotDelayDetection() {
     slowdown = 5;
     assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
