@@ -75,7 +75,7 @@ class EarlyRemovalTest {
 
   @Test
   void portOfAPausedProcessIsNoEvidence() throws IOException {
-    try (ServerSocket neverAccepts = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket neverAccepts = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       assertThat(PortProbe.isRefused(id(Integer.toString(neverAccepts.getLocalPort())))).isFalse();
     }
   }
