@@ -39,11 +39,13 @@ final class Confirmations {
   private final long termMillis;
   private final boolean promises;
   private final Map<NodeId, Confirmation> latest = new HashMap<>();
+  private long majorityUntil = NEVER;
+  private boolean bound;
 
   /**
    * Creates an instance without confirmations.
    *
-   * @param promises whether this node is bound by its promises, and can be removed early
+   * @param promises whether this node lets the others remove it early
    */
   Confirmations(Majority majority, LeaseTerms terms, boolean promises) {
     this.majority = majority;
@@ -65,9 +67,22 @@ final class Confirmations {
         Confirmation::merge);
   }
 
-  /** Forgets the nodes that are no longer members. */
+  /** Forgets the nodes that are no longer members, and updates {@link #isBound}. */
   void retain(MembershipView view) {
     latest.keySet().removeIf(node -> view.member(node).isEmpty());
+    List<Member> up = others(view, MemberStatus.UP);
+    bound =
+        promises
+            && !up.isEmpty()
+            && (bound || up.stream().anyMatch(other -> latest.containsKey(other.id())));
+  }
+
+  /**
+   * Returns whether this node must keep its promises, and may therefore ask for a witness. That
+   * begins with the first confirmation, because a member that has just started responds slowly.
+   */
+  boolean isBound() {
+    return bound;
   }
 
   /** Returns the request time of a member's latest confirmation, or {@link #NEVER}. */
@@ -75,8 +90,19 @@ final class Confirmations {
     return latest.getOrDefault(confirmer, NONE).requestedAt();
   }
 
-  /** Returns the time at which the valid confirmations no longer form a majority. */
+  /**
+   * Returns the time at which the valid confirmations no longer form a majority. A new member
+   * raises the quorum but does not shorten a term, because it cannot make a removal happen sooner.
+   */
   long majorityExpiresAt(MembershipView view, long now) {
+    long expiry = Math.max(majorityUntil, currentMajorityExpiresAt(view, now));
+    if (view.selfMember().filter(self -> self.status() == MemberStatus.UP).isPresent()) {
+      majorityUntil = expiry;
+    }
+    return expiry;
+  }
+
+  private long currentMajorityExpiresAt(MembershipView view, long now) {
     List<Member> others = new ArrayList<>(others(view, MemberStatus.UP));
     if (others.isEmpty()
         || (!majority.isCountBased() && others.stream().noneMatch(Member::reachable))) {
@@ -106,7 +132,7 @@ final class Confirmations {
    */
   private long promised(MembershipView view, ToLongFunction<Confirmation> deadline) {
     List<Member> up = others(view, MemberStatus.UP);
-    if (!promises || up.isEmpty() || view.members().size() <= EarlyRemoval.MIN_VOTERS) {
+    if (!bound || up.isEmpty() || view.members().size() <= EarlyRemoval.MIN_VOTERS) {
       return FOREVER;
     }
     long result = NEVER;

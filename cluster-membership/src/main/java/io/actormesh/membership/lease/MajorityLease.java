@@ -88,7 +88,7 @@ public final class MajorityLease {
     this.unpausedClock = unpausedClock;
     this.confirmations = new Confirmations(majority, terms, promises);
     this.state = new LeaseState(majority, terms, confirmations, unpausedClock.getAsLong());
-    this.renewals = new Renewals(majority, terms, confirmations, promises);
+    this.renewals = new Renewals(majority, terms, confirmations);
     this.exchange = new CompatibilityExchange(system);
     this.expiresAt = clock.getAsLong();
   }

@@ -37,7 +37,6 @@ final class Renewals {
   private final Majority majority;
   private final Confirmations confirmations;
   private final long termMillis;
-  private final boolean promises;
   private final Map<NodeId, Long> askedAt = new HashMap<>();
   private final Map<NodeId, Long> waitingSince = new HashMap<>();
   private @Nullable NodeId witness;
@@ -45,11 +44,12 @@ final class Renewals {
   private long roundTripMillis;
   private long roundTripAt = NEVER;
 
-  Renewals(Majority majority, LeaseTerms terms, Confirmations confirmations, boolean promises) {
+  Renewals(Majority majority, LeaseTerms terms, Confirmations confirmations) {
     this.majority = majority;
     this.confirmations = confirmations;
     this.termMillis = terms.term().toMillis();
-    this.promises = promises;
+    // The first promises are long, because the speed of the other members is still unknown.
+    this.roundTripMillis = termMillis;
   }
 
   /** Returns the longest recent time between a request and its confirmation. */
@@ -74,9 +74,10 @@ final class Renewals {
   Map<NodeId, Boolean> due(MembershipView view, Promise promise, long now) {
     askedAt.keySet().removeIf(node -> view.member(node).isEmpty());
     waitingSince.keySet().retainAll(askedAt.keySet());
+    witness = confirmations.isBound() ? witness : null;
     List<Member> others = others(view);
     Map<NodeId, Boolean> due = new LinkedHashMap<>();
-    if (promises) {
+    if (confirmations.isBound()) {
       witnesses(others, promise, now).forEach(node -> due.put(node, true));
     }
     voters(view, others, now).forEach(node -> due.putIfAbsent(node, node.equals(witness)));

@@ -38,6 +38,7 @@ class LeaseStateTest {
 
   private void confirm(NodeId member, long requestedAt) {
     confirmations.add(member, requestedAt, PROMISE);
+    confirmations.retain(ALL_REACHABLE);
   }
 
   /**
@@ -137,6 +138,15 @@ class LeaseStateTest {
     confirm(id("2"), 0);
     confirm(id("4"), 3_000);
     assertThat(lease.expiresAt(view("1 2 3 4j"), 3_000)).isEqualTo(1_500);
+  }
+
+  @Test
+  void newMembersHaveOneTermToConfirmTheFirstNode() {
+    use("keep-majority", true);
+    assertThat(lease.update(view("1"), 0, 0)).isEqualTo(Status.HELD);
+    assertThat(lease.update(view("1 2 3"), 4_000, 4_000)).isEqualTo(Status.HELD);
+    assertThat(lease.expiresAt(view("1 2 3"), 4_000)).isEqualTo(5_000);
+    assertThat(lease.update(view("1 2 3"), 6_000, 6_000)).isEqualTo(Status.LOST);
   }
 
   @Test

@@ -27,7 +27,7 @@ class RenewalsTest {
 
   private final Confirmations confirmations = new Confirmations(MAJORITY, TERMS, true);
   private final LeaseState state = new LeaseState(MAJORITY, TERMS, confirmations, 0);
-  private final Renewals renewals = new Renewals(MAJORITY, TERMS, confirmations, true);
+  private final Renewals renewals = new Renewals(MAJORITY, TERMS, confirmations);
   private final Set<NodeId> silent = new HashSet<>();
   private long now;
 
