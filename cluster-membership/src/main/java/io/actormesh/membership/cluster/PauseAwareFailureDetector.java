@@ -1,9 +1,11 @@
 package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.lease.PortProbe;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.remote.FailureDetector;
 import org.apache.pekko.remote.PhiAccrualFailureDetector;
@@ -17,9 +19,10 @@ import scala.concurrent.duration.FiniteDuration;
  * suspension or thread starvation, this node would mark all members as unreachable and gossip that
  * result before reading the heartbeats that arrived during the pause.
  *
- * <p>If this process gets less than a fifth of a core, its peers are probably starved too, so the
+ * <p>If this process gets less than an eighth of a core, its peers are probably starved too, so the
  * acceptable pause grows. It grows with the square of the slowdown, because a starved peer also
- * accumulates a backlog, and is limited to 60 times the configured value.
+ * accumulates a backlog, and is limited to 60 times the configured value. It does not grow for a
+ * member whose port refuses connections.
  *
  * <p>The observation that slow members tend to falsely suspect healthy members, and should
  * therefore discount their own observations, comes from Armon Dadgar, James Phillips and Jon
@@ -37,7 +40,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
   private static final long DEVIATIONS_AT_THRESHOLD = 5;
 
   /** The slowdown that the acceptable pause already allows for. */
-  private static final double TOLERATED_SLOWDOWN = 5;
+  private static final double TOLERATED_SLOWDOWN = 8;
 
   private static final double MAX_FACTOR = 60;
 
@@ -46,7 +49,11 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
 
   private final PauseAwareClock clock;
   private final DoubleSupplier slowdown;
+  private final Predicate<String> refuses;
   private final long pauseMillis;
+  private String hostPort = "";
+  private long nextProbeAt;
+  private boolean refused;
   private long lastAvailableAt;
   private long extensionMillis;
 
@@ -56,11 +63,20 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
    * @param config the {@code pekko.cluster.failure-detector} section
    */
   public PauseAwareFailureDetector(Config config, EventStream events) {
-    this(config, events, PauseAwareClock::monotonicMillis, CpuContention.PROCESS::slowdown);
+    this(
+        config,
+        events,
+        PauseAwareClock::monotonicMillis,
+        CpuContention.PROCESS::slowdown,
+        PortProbe::isRefused);
   }
 
   PauseAwareFailureDetector(
-      Config config, @Nullable EventStream events, LongSupplier ticker, DoubleSupplier slowdown) {
+      Config config,
+      @Nullable EventStream events,
+      LongSupplier ticker,
+      DoubleSupplier slowdown,
+      Predicate<String> refuses) {
     super(
         config.getDouble("threshold"),
         config.getInt("max-sample-size"),
@@ -72,6 +88,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
         new ClockAdapter(ticker));
     this.clock = new PauseAwareClock(ticker);
     this.slowdown = slowdown;
+    this.refuses = refuses;
     this.pauseMillis = config.getDuration("acceptable-heartbeat-pause").toMillis();
   }
 
@@ -81,16 +98,28 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
     if (super.isAvailable()) {
       lastAvailableAt = now;
       extensionMillis = 0;
+      refused = false;
       return true;
     }
     long overdueMillis = now - lastAvailableAt;
     // One measurement can fall into a lull, so later ones can still withdraw the suspicion.
-    if (overdueMillis < extensionMillis + REVIEW_MILLIS) {
+    if (!refused && overdueMillis < extensionMillis + REVIEW_MILLIS) {
       double excess = slowdown.getAsDouble() / TOLERATED_SLOWDOWN;
       double factor = Math.min(MAX_FACTOR, excess * excess);
       extensionMillis = Math.max(0, (long) (pauseMillis * (factor - 1)));
     }
-    return overdueMillis < extensionMillis;
+    if (!refused && overdueMillis < extensionMillis && now >= nextProbeAt) {
+      // The port of a starved process still accepts connections.
+      nextProbeAt = now + REVIEW_MILLIS;
+      refused = refuses.test(hostPort);
+    }
+    return !refused && overdueMillis < extensionMillis;
+  }
+
+  @Override
+  public synchronized void setAddress(String address) {
+    super.setAddress(address);
+    hostPort = address.substring(address.indexOf('@') + 1);
   }
 
   private static FiniteDuration duration(Config config, String key) {

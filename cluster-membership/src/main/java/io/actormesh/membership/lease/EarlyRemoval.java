@@ -105,7 +105,7 @@ public final class EarlyRemoval {
 
   private CompletionStage<Boolean> appearsDead(NodeId member) {
     return grants.hasExpired(member, clock.getAsLong())
-        ? CompletableFuture.supplyAsync(() -> PortProbe.isRefused(member), blocking)
+        ? CompletableFuture.supplyAsync(() -> PortProbe.isRefused(member.address()), blocking)
         : CompletableFuture.completedFuture(false);
   }
 

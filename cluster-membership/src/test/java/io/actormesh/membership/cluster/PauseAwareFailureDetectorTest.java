@@ -22,8 +22,10 @@ class PauseAwareFailureDetectorTest {
 
   private long nowMillis = 1_000_000;
   private double slowdown = 1;
+  private boolean refused;
   private final PauseAwareFailureDetector detector =
-      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis, () -> slowdown);
+      new PauseAwareFailureDetector(
+          CONFIG, null, () -> nowMillis, () -> slowdown, address -> refused);
 
   @BeforeEach
   void receiveRegularHeartbeats() {
@@ -77,15 +79,22 @@ class PauseAwareFailureDetectorTest {
   }
 
   @Test
+  void starvationDoesNotDelayTheDetectionOfADeadProcess() {
+    slowdown = 1_000;
+    refused = true;
+    assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
+  }
+
+  @Test
   void busyMachineDoesNotDelayDetection() {
-    slowdown = 5;
+    slowdown = 8;
     assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
   }
 
   @Test
   void starvationWithdrawsARecentSuspicionButNotAnOldOne() {
     assertThat(staysAvailableFor(Duration.ofSeconds(4))).isFalse();
-    slowdown = 10;
+    slowdown = 16;
     assertThat(staysAvailableFor(Duration.ofSeconds(8))).isTrue();
     assertThat(staysAvailableFor(Duration.ofSeconds(2))).isFalse();
 

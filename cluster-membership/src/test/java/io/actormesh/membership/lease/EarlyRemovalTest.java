@@ -76,7 +76,7 @@ class EarlyRemovalTest {
   @Test
   void portOfAPausedProcessIsNoEvidence() throws IOException {
     try (ServerSocket neverAccepts = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      assertThat(PortProbe.isRefused(id(Integer.toString(neverAccepts.getLocalPort())))).isFalse();
+      assertThat(PortProbe.isRefused("127.0.0.1:" + neverAccepts.getLocalPort())).isFalse();
     }
   }
 }
