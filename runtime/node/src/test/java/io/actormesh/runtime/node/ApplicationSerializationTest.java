@@ -104,7 +104,9 @@ class ApplicationSerializationTest {
           new CompatibilityExchange(pair.get(0).system())
               .confirmsMembership(
                   Cluster.get(pair.get(1).system()).selfMember().address(),
-                  Membership.nodeId(pair.get(0).system()));
+                  Membership.nodeId(pair.get(0).system()),
+                  0,
+                  false);
       assertThat(confirmed.toCompletableFuture().get(30, SECONDS)).isTrue();
     }
   }
