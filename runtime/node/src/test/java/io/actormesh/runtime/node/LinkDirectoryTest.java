@@ -54,34 +54,51 @@ class LinkDirectoryTest {
 
   @Test
   void linkToKeyedServiceHostIsOpenedOnceWhenNodeIsReady() {
-    var unused = endpoints.route("cart");
+    callAFormerNode();
 
-    publish(1, NodeState.STARTING, NO_PARTITIONS_YET);
+    publish(2, NodeState.STARTING, NO_PARTITIONS_YET);
     assertThat(connectedPeers).isEmpty();
-    publish(2, NodeState.READY, NO_PARTITIONS_YET);
     publish(3, NodeState.READY, NO_PARTITIONS_YET);
+    publish(4, NodeState.READY, NO_PARTITIONS_YET);
     assertThat(connectedPeers).containsExactly(OTHER.address());
   }
 
   @Test
-  void noLinkIsOpenedInAdvanceForUncalledOrUnkeyedService() {
-    publish(1, NodeState.READY, NO_PARTITIONS_YET);
-    var unused = endpoints.route("cart");
+  void noLinkIsOpenedInAdvanceForUnkeyedService() {
+    callAFormerNode();
     publish(2, NodeState.READY, Map.of());
 
     assertThat(connectedPeers).isEmpty();
   }
 
+  @Test
+  void nodeThatHasMadeNoCallOpensNoLink() {
+    var unused = endpoints.route("cart");
+    publish(1, NodeState.READY, NO_PARTITIONS_YET);
+
+    assertThat(connectedPeers).isEmpty();
+  }
+
+  private void callAFormerNode() {
+    publish(new NodeId("127.0.0.1:4", 1), 1, NodeState.READY, Map.of());
+    var unused = links.linkTo(endpoints.route("cart").endpoints().endpoints().get(0));
+    connectedPeers.clear();
+  }
+
   private void publish(long version, NodeState state, Map<String, String> labels) {
+    publish(OTHER, version, state, labels);
+  }
+
+  private void publish(NodeId node, long version, NodeState state, Map<String, String> labels) {
     InstanceEntry instance = new InstanceEntry(0, InstanceState.READY, "", 0, 1, labels);
     NodeEntry entry =
         new NodeEntry(
-            new NodeDescriptor(OTHER, "other", "", "", Map.of(), "127.0.0.1", 3, 0, 0),
+            new NodeDescriptor(node, "other", "", "", Map.of(), "127.0.0.1", 3, 0, 0),
             state,
             version,
             Map.of("cart", new ServiceEntry("cart", "", List.of(instance), false)));
     RegistrySnapshot snapshot =
-        RegistrySnapshot.of(version, SELF, Map.of(OTHER, entry), Set.of(), Set.of());
+        RegistrySnapshot.of(version, SELF, Map.of(node, entry), Set.of(), Set.of());
     endpoints.accept(snapshot);
     links.onRegistryChanged(snapshot);
   }
