@@ -52,6 +52,8 @@ class SettingSpellingsTest {
           Duration.ofSeconds(2),
           "actormesh.cluster.split-brain.stable-after",
           Duration.ofSeconds(7),
+          "actormesh.cluster.failure-detector.heartbeat-interval",
+          Duration.ofSeconds(1),
           "actormesh.cluster.failure-detector.acceptable-pause",
           Duration.ofSeconds(5));
 
