@@ -29,6 +29,7 @@ public final class Share {
   private @Nullable Object lastChild;
   private long lastRequestNanos;
   private long competitorNanos;
+  private boolean hadCompetitor;
 
   Share(Object name, @Nullable Share parent) {
     this.name = name;
@@ -91,12 +92,17 @@ public final class Share {
 
   /** Records a request of a child, and returns whether another child has made one recently. */
   boolean recordRequest(Object childName, long nowNanos) {
-    if (!childName.equals(lastChild)) {
-      competitorNanos = lastChild == null ? nowNanos - COMPETITION_NANOS : lastRequestNanos;
+    // The field is read once, so that two first requests of one child do not look like competitors.
+    Object previous = lastChild;
+    if (!childName.equals(previous)) {
+      if (previous != null) {
+        competitorNanos = lastRequestNanos;
+        hadCompetitor = true;
+      }
       lastChild = childName;
     }
     lastRequestNanos = nowNanos;
-    return nowNanos - competitorNanos < COMPETITION_NANOS;
+    return hadCompetitor && nowNanos - competitorNanos < COMPETITION_NANOS;
   }
 
   /** Returns the child that holds the most, or null if no child holds anything. */

@@ -52,6 +52,14 @@ class SharedLimitTest {
   }
 
   @Test
+  void soleHolderGetsAConfiguredLimitIfItsRequestsArriveOutOfOrder() {
+    SharedLimit limit = limit(100, false);
+    requireNonNull(limit.tryAcquire(HOT, 1, SECOND)).release(1);
+
+    assertThat(fill(limit, HOT, SECOND - 1)).hasSize(100);
+  }
+
+  @Test
   void configuredLimitKeepsRoomWhileACompetitorIsActive() {
     SharedLimit limit = limit(100, false);
     requireNonNull(limit.tryAcquire(OTHER, 1, 0)).release(1);
