@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/** A group of connections to one port that send the given data and never read. */
+/** A group of connections to one port that send the given data and do not read the replies. */
 final class NonReadingClients implements AutoCloseable {
 
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(2);
@@ -33,10 +34,6 @@ final class NonReadingClients implements AutoCloseable {
           .connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 30_000);
       socket.configureBlocking(false);
     }
-  }
-
-  int size() {
-    return sockets.size();
   }
 
   void send(String text) {
@@ -62,6 +59,26 @@ final class NonReadingClients implements AutoCloseable {
       } else {
         LockSupport.parkNanos(1_000_000);
       }
+    }
+  }
+
+  /** Waits until the server has responded on every connection, and reads one byte of each. */
+  void awaitResponses(Duration timeout) {
+    List<SocketChannel> waiting = new ArrayList<>(sockets);
+    await()
+        .atMost(timeout)
+        .until(
+            () -> {
+              waiting.removeIf(NonReadingClients::hasResponse);
+              return waiting.isEmpty();
+            });
+  }
+
+  private static boolean hasResponse(SocketChannel socket) {
+    try {
+      return socket.read(ByteBuffer.allocate(1)) != 0;
+    } catch (IOException reset) {
+      return true;
     }
   }
 

@@ -35,6 +35,8 @@ final class WireBytes {
         path,
         "Connection: Upgrade",
         "Upgrade: websocket",
+        // The default deadline can close the first of many streams before the last one has opened.
+        "Mesh-Deadline: 30s",
         "Sec-WebSocket-Version: 13",
         "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==");
   }

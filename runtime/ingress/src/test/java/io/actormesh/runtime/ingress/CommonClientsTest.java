@@ -116,7 +116,7 @@ class CommonClientsTest {
   @Test
   void inFlightLimitRejectionHasCorsHeaders() throws Exception {
     IngressSettings settings =
-        IngressFixture.withConfig("max-in-flight = 4, cors.origins = [\"https://shop.test\"]");
+        IngressFixture.withConfig("cors.origins = [\"https://shop.test\"]");
     try (IngressFixture other = new IngressFixture(settings)) {
       other.gateway.respondWith(message -> new CompletableFuture<>());
       List<RawHttp> waiting = new ArrayList<>();
