@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.actormesh</groupId>
+    <artifactId>actormesh-samples</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>actormesh-sample-pipeline</artifactId>
+  <name>Actormesh sample: pipeline</name>
+
+  <properties>
+    <main.class>io.actormesh.samples.pipeline.PipelineApp</main.class>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-throttle</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>pipeline</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

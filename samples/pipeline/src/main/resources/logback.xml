@@ -1,0 +1,13 @@
+<configuration>
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder>
+      <!-- Prints each event on one line, including its stack trace. -->
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%replace(%replace( %ex){'\s*[\r\n]+\s*', ' | '}){'^\s+$', ''}%nopex%n</pattern>
+    </encoder>
+  </appender>
+  <logger name="org.apache.pekko" level="WARN"/>
+  <root level="OFF">
+    <appender-ref ref="STDOUT"/>
+  </root>
+</configuration>

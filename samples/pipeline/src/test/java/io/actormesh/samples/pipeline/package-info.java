@@ -1,0 +1,4 @@
+@NullMarked
+package io.actormesh.samples.pipeline;
+
+import org.jspecify.annotations.NullMarked;
