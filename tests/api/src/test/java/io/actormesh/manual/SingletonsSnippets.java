@@ -1,0 +1,37 @@
+package io.actormesh.manual;
+
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.Placement;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The code of docs/how-to/singletons.md. */
+final class SingletonsSnippets {
+
+  private SingletonsSnippets() {}
+
+  sealed interface Command {}
+
+  static final class Sequence {
+    static final ServiceContract<Command> CONTRACT = ServiceContract.of("sequence", Command.class);
+
+    private Sequence() {}
+
+    record Next(ActorRef<Long> replyTo) implements Command {}
+
+    static Behavior<Command> create() {
+      return Behaviors.ignore();
+    }
+  }
+
+  static CompletionStage<Long> startAndCall() {
+    MeshNode node = MeshNode.builder()
+        .host(Sequence.CONTRACT, Placement.single(), Sequence::create)
+        .start();
+    CompletionStage<Long> number = node.client(Sequence.CONTRACT).ask(Sequence.Next::new);
+    return number;
+  }
+}
