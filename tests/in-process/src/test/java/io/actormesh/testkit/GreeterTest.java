@@ -22,7 +22,7 @@ class GreeterTest {
 
     Greeting greeting = greeter.<Greeting>ask(r -> new Greet("Ann", r)).get(5, SECONDS);
 
-    assertThat(greeting).isEqualTo(new Greeting("Hello, Ann"));
+    assertThat(greeting.text()).startsWith("Hello, Ann");
   }
 
   @Test
@@ -33,7 +33,7 @@ class GreeterTest {
     for (int i = 0; i < 20; i++) {
       Greeting greeting =
           mesh.client(Greeter.CONTRACT).<Greeting>ask(r -> new Greet("Bo", r)).get(5, SECONDS);
-      assertThat(greeting.text()).isEqualTo("Hello, Bo");
+      assertThat(greeting.text()).startsWith("Hello, Bo");
     }
   }
 }

@@ -1,0 +1,23 @@
+package io.actormesh.manual;
+
+import io.actormesh.manual.ExposeAServiceSnippets.Greeter;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.RouteContext;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** The code of docs/how-to/pekko-http-routes.md. */
+final class PekkoHttpRoutesSnippets {
+
+  record GreetingRoutes(RouteContext context) {
+    Route route() {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  void start() {
+    MeshNode.builder()
+        .host(Greeter.CONTRACT, Greeter::create)
+        .routes(context -> new GreetingRoutes(context).route())
+        .start();
+  }
+}
