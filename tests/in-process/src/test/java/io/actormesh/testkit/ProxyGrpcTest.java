@@ -145,6 +145,27 @@ class ProxyGrpcTest {
   }
 
   @Test
+  void routesByHostAndServicePattern() throws Exception {
+    String config =
+        """
+        actormesh.external.cart.endpoints = [{ address = "127.0.0.1:%d" }]
+        actormesh.external.other.endpoints = [{ address = "127.0.0.1:%d" }]
+        actormesh.ingress.proxy = [
+          { grpc-service = shop.Cart, service = other }
+          { host = "127.0.0.1", grpc-service = "*", service = other }
+          { host = "127.0.0.1", grpc-service = "shop.*", service = cart }
+          { host = shop.test, grpc-service = shop.Cart, service = other }
+        ]
+        """
+            .formatted(server.port, UnusedPorts.next());
+    try (MeshCluster gateway = MeshCluster.builder().nodes(1).config(config).start()) {
+      UpstreamResponse response = new GrpcCall(gateway, "Echo", "", null).get(20, SECONDS);
+
+      assertThat(response.body().utf8String()).isEqualTo("hi");
+    }
+  }
+
+  @Test
   void deadlineCoversTheWholeStream() throws Exception {
     assertThat(new GrpcCall(mesh, "Quiet", "1S", null).status().get("grpc-status")).isEqualTo("4");
     await().until(() -> server.openStreams.get() == 0);

@@ -401,6 +401,7 @@ class ProxyHttpTest {
           { prefix = "/b/", service = billing, strip = on }
           { grpc-service = a.B, service = billing, strip-prefix = on }
           { service = billing }
+          { host = "shop.test:80", prefix = "/", service = billing }
         ]
         """;
     assertThatThrownBy(() -> MeshCluster.builder().nodes(1).config(config).start())
@@ -410,7 +411,36 @@ class ProxyHttpTest {
             "duplicates",
             "proxy[2].strip",
             "proxy[3].strip-prefix",
+            "proxy[5].host",
             "exactly one of");
+  }
+
+  @Test
+  void mostSpecificHostWinsBeforeTheLongestPrefix() throws Exception {
+    String config =
+        """
+        actormesh.external.up.endpoints = [{ address = "127.0.0.1:%d" }]
+        actormesh.external.down.endpoints = [{ address = "127.0.0.1:%d" }]
+        actormesh.ingress.proxy = [
+          { prefix = "/", service = up }
+          { prefix = "/a/b/c", service = down }
+          { host = "*.0.0.1", prefix = "/a/b", service = down }
+          { host = "127.0.0.1", prefix = "/a", service = up, strip-prefix = on }
+          { host = shop.test, prefix = "/", service = down }
+        ]
+        """
+            .formatted(server.port(), UnusedPorts.next());
+    try (MeshCluster gateway = MeshCluster.builder().nodes(1).config(config).start()) {
+      assertThat(get(gateway, "/a/b/c")).startsWith("/b/c\n");
+      assertThat(get(gateway, "/other")).startsWith("/other\n");
+      // The node exposes no contract, so its own API description does not hide the service's.
+      assertThat(get(gateway, "/openapi.json")).startsWith("/openapi.json\n");
+    }
+  }
+
+  private static String get(MeshCluster target, String path) throws Exception {
+    return HTTP.send(HttpRequest.newBuilder(target.uri(path)).build(), BodyHandlers.ofString())
+        .body();
   }
 
   @Test

@@ -178,7 +178,11 @@ public final class Clients implements AutoCloseable {
 
   /** Returns whether a service has an endpoint that accepts calls, possibly as a last resort. */
   public boolean isAvailable(String service) {
-    return environment.routing().routes().apply(service).endpoints().endpoints().stream()
+    return hasUsableEndpoint(environment.routing().routes().apply(service));
+  }
+
+  static boolean hasUsableEndpoint(ServiceRoute route) {
+    return route.endpoints().endpoints().stream()
         .anyMatch(endpoint -> endpoint.usable() || endpoint.lastResort());
   }
 

@@ -70,6 +70,12 @@ public abstract class DestinationCalls<M, R> {
     return destination.route().service();
   }
 
+  /** Returns whether the service has an endpoint that accepts calls from this node. */
+  public final boolean isAvailable() {
+    destination.discovery().markUsed();
+    return Clients.hasUsableEndpoint(destination.route());
+  }
+
   /** Returns the service's current policy. */
   public ServicePolicy policy() {
     return destination.policy().current();

@@ -38,7 +38,7 @@ final class GrpcRoutes implements RouteMatcher {
     }
     List<ServiceSchema<?>> schemas = new ArrayList<>();
     context.services().forEach(service -> schemas.add(add(service)));
-    HealthService health = new HealthService(context.wiring().gateway(), streams, schemas);
+    HealthService health = new HealthService(context, streams, schemas);
     addBuiltIn("/" + HealthService.NAME + "/Check", health::check);
     addBuiltIn("/" + HealthService.NAME + "/Watch", health::watch);
     if (context.settings().api().enabled()) {

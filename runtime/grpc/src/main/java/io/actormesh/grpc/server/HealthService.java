@@ -10,9 +10,11 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.CallGateway;
+import io.actormesh.runtime.ingress.IngressContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +34,16 @@ final class HealthService {
   private final CallGateway gateway;
   private final BuiltInStreams streams;
 
-  /** The mesh's name of each service, keyed by its gRPC name. */
-  private final Map<String, String> services = new HashMap<>();
+  /** The availability of each service, keyed by its gRPC name. */
+  private final Map<String, BooleanSupplier> services = new HashMap<>();
 
-  HealthService(CallGateway gateway, BuiltInStreams streams, List<ServiceSchema<?>> schemas) {
-    this.gateway = gateway;
+  HealthService(IngressContext context, BuiltInStreams streams, List<ServiceSchema<?>> schemas) {
+    this.gateway = context.wiring().gateway();
     this.streams = streams;
-    schemas.forEach(schema -> services.put(schema.fullName(), schema.contract().name()));
+    for (ServiceSchema<?> schema : schemas) {
+      services.put(schema.fullName(), () -> gateway.isAvailable(schema.contract().name()));
+    }
+    services.putAll(context.proxiedGrpcServices());
   }
 
   void check(GrpcCall call) {
@@ -65,14 +70,14 @@ final class HealthService {
   }
 
   private int status(String name) {
-    String service = services.get(name);
+    BooleanSupplier service = services.get(name);
     if (service == null && !name.isEmpty()) {
       return SERVICE_UNKNOWN;
     }
     boolean serving =
         !streams.isDraining()
             && gateway.isNodeReady()
-            && (service == null || gateway.isAvailable(service));
+            && (service == null || service.getAsBoolean());
     return serving ? SERVING : NOT_SERVING;
   }
 

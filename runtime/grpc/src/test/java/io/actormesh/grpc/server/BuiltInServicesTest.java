@@ -14,6 +14,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.actormesh.grpc.server.LabClient.Call;
 import io.actormesh.runtime.health.HealthResult;
+import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.MeshCluster;
 import io.grpc.Status.Code;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -52,7 +53,13 @@ class BuiltInServicesTest {
                 """
                 actormesh.drain.stream-patience = 300 ms
                 actormesh.services.lab.health.interval = 100 ms
-                """)
+                actormesh.external.cart.endpoints = [{ address = "127.0.0.1:%d" }]
+                actormesh.ingress.proxy = [
+                  { grpc-service = shop.Cart, service = cart }
+                  { grpc-service = "grpc.*", service = cart }
+                ]
+                """
+                    .formatted(UnusedPorts.next()))
             .each(
                 (node, index) ->
                     node.host(Lab.CONTRACT, LAB::create)
@@ -92,6 +99,11 @@ class BuiltInServicesTest {
     assertThat(health().check(service("")).getStatus()).isEqualTo(SERVING);
     healthy = true;
     assertThat(watch.next().getStatus()).isEqualTo(SERVING);
+  }
+
+  @Test
+  void healthKnowsProxiedServices() {
+    assertThat(health().check(service("shop.Cart")).getStatus()).isEqualTo(SERVING);
   }
 
   @Test

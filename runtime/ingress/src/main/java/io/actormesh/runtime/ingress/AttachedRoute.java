@@ -65,6 +65,11 @@ public interface AttachedRoute {
     return false;
   }
 
+  /** Returns whether the route takes a request target that the ingress itself would reject. */
+  default boolean acceptsIrregularTarget() {
+    return false;
+  }
+
   /**
    * Returns the access rules for a request, or null if the ingress neither authenticates nor
    * authorizes it. By default, these are the rules that match its path or {@code

@@ -5,7 +5,10 @@ import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.stream.OpenStreams;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -22,6 +25,7 @@ public final class IngressContext {
   private final IngressWiring wiring;
   private final List<ExposedService<?>> services;
   private final AccessRules accessRules;
+  private final Map<String, BooleanSupplier> proxiedGrpcServices = new HashMap<>();
 
   final RequestCompletion completion;
   final RequestBody bodies;
@@ -69,6 +73,16 @@ public final class IngressContext {
   /** Returns the services that the node exposes. */
   public List<ExposedService<?>> services() {
     return services;
+  }
+
+  /** Announces a proxied gRPC service and its availability to the extensions that start later. */
+  public void addProxiedGrpcService(String fullName, BooleanSupplier available) {
+    proxiedGrpcServices.put(fullName, available);
+  }
+
+  /** Returns the availability of each proxied gRPC service, by its full name. */
+  public Map<String, BooleanSupplier> proxiedGrpcServices() {
+    return Map.copyOf(proxiedGrpcServices);
   }
 
   public AccessRules accessRules() {

@@ -116,7 +116,7 @@ final class IngressHandler {
       AttachedRoute attachedRoute = attached.match(exchange, path);
       if (attachedRoute != null
           && !isOverridden(attachedRoute, exchange, path)
-          && (irregular == null || attachedRoute.isFallback())) {
+          && (irregular == null || attachedRoute.acceptsIrregularTarget())) {
         return call(exchange, attachedRoute);
       }
       if (irregular != null) {
@@ -181,11 +181,15 @@ final class IngressHandler {
     return path.length() > 1 && routes.allow(path).isEmpty();
   }
 
-  /** Returns whether the route is a fallback, and a generated route or a page has the path. */
+  /**
+   * Returns whether the route is a fallback, and a generated route or a page has the path. Pages
+   * that describe no contract do not hide the pages of a proxied service.
+   */
   private boolean isOverridden(AttachedRoute route, RequestExchange exchange, String path) {
     return route.isFallback()
         && !exchange.isGrpc()
-        && (routes.hasPath(path) || pages.find(exchange.request) != null);
+        && (routes.hasPath(path)
+            || (!context.services().isEmpty() && pages.find(exchange.request) != null));
   }
 
   private CompletionStage<HttpResponse> call(RequestExchange exchange, AttachedRoute route) {

@@ -115,8 +115,7 @@ class CommonClientsTest {
 
   @Test
   void inFlightLimitRejectionHasCorsHeaders() throws Exception {
-    IngressSettings settings =
-        IngressFixture.withConfig("cors.origins = [\"https://shop.test\"]");
+    IngressSettings settings = IngressFixture.withConfig("cors.origins = [\"https://shop.test\"]");
     try (IngressFixture other = new IngressFixture(settings)) {
       other.gateway.respondWith(message -> new CompletableFuture<>());
       List<RawHttp> waiting = new ArrayList<>();

@@ -28,13 +28,13 @@ final class ProxyFindings {
         findings.add(
             Finding.error(
                 route.key(), "", "gRPC requires HTTP/2", "Set actormesh.ingress.http2 = on"));
-      } else if (route.prefix().isEmpty() && applicationRoutes) {
+      } else if (route.host().isEmpty() && route.prefix().isEmpty() && applicationRoutes) {
         findings.add(
             Finding.error(
                 route.key(),
                 "",
                 "the prefix / would hide all of the application's Pekko HTTP routes",
-                "Use a longer prefix"));
+                "Use a longer prefix, or set a host"));
       }
     }
   }

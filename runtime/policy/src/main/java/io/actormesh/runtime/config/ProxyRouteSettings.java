@@ -3,6 +3,7 @@ package io.actormesh.runtime.config;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,8 +13,9 @@ import org.jetbrains.annotations.ApiStatus;
  * An element of {@code actormesh.ingress.proxy}, which routes requests to an external service.
  *
  * @param key the configuration path of the route's prefix or gRPC service; used in messages
+ * @param host the lowercase host name, which may start with {@code *.}, or empty for all hosts
  * @param prefix the path prefix without a trailing slash, so it is empty for all paths. For a gRPC
- *     route, it is a slash followed by the name of the gRPC service
+ *     route, it is a slash followed by the name of the gRPC service, which may end with {@code *}
  * @param grpc whether the route matches gRPC requests instead of other HTTP requests
  * @param service the name of the external service
  * @param stripPrefix whether the prefix is removed from the forwarded path
@@ -27,6 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record ProxyRouteSettings(
     String key,
+    String host,
     String prefix,
     boolean grpc,
     String service,
@@ -39,6 +42,7 @@ public record ProxyRouteSettings(
   /** The value of a timeout that is {@code off}. */
   private static final Duration OFF = Duration.ofDays(36_500);
 
+  private static final String HOST = "host";
   private static final String PREFIX = "prefix";
   private static final String GRPC_SERVICE = "grpc-service";
   private static final String STRIP_PREFIX = "strip-prefix";
@@ -51,12 +55,21 @@ public record ProxyRouteSettings(
           "(?=/.{0,255}$)(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~-]+)*/?");
   private static final TextRule GRPC_NAME =
       TextRule.of(
-          "the full name of a gRPC service, such as shop.v1.Cart",
-          "(?=.{1,256}$)[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)*");
+          "the full name of a gRPC service, such as shop.v1.Cart, or a pattern such as \"shop.*\" or \"*\"",
+          "(?=.{1,256}$)([A-Za-z_]\\w*\\.)*([A-Za-z_]\\w*|\\*)");
+  private static final TextRule HOST_NAME =
+      TextRule.of(
+          "a host name without a scheme or port, such as api.example.com or \"*.example.com\"",
+          "(?=.{1,253}$)(\\*\\.)?[\\w-]+(\\.[\\w-]+)*");
 
   /** Returns the route's name in metrics and logs, such as {@code /billing/*}. */
   public String label() {
-    return prefix + "/*";
+    return host + prefix + "/*";
+  }
+
+  /** Returns whether the route matches several gRPC services. */
+  public boolean isGrpcPattern() {
+    return prefix.endsWith("*");
   }
 
   /**
@@ -71,9 +84,9 @@ public record ProxyRouteSettings(
     for (StrictConfig section : ingress.sections("proxy")) {
       ProxyRouteSettings route = read(section, declared);
       String key = route.grpc ? GRPC_SERVICE : PREFIX;
-      if (section.isValid(key)) {
+      if (section.isValid(key) && section.isValid(HOST)) {
         routes.stream()
-            .filter(earlier -> earlier.grpc == route.grpc && earlier.prefix.equals(route.prefix))
+            .filter(earlier -> earlier.grpc == route.grpc && earlier.label().equals(route.label()))
             .findFirst()
             .ifPresent(
                 earlier ->
@@ -88,7 +101,7 @@ public record ProxyRouteSettings(
   }
 
   private static ProxyRouteSettings read(StrictConfig route, Set<String> services) {
-    List.of(PREFIX, GRPC_SERVICE, STRIP_PREFIX, "preserve-host", VERIFY_AUTHORIZATION)
+    List.of(HOST, PREFIX, GRPC_SERVICE, STRIP_PREFIX, "preserve-host", VERIFY_AUTHORIZATION)
         .forEach(route::declare);
     boolean grpc = !route.has(PREFIX) && route.has(GRPC_SERVICE);
     String prefix = "";
@@ -96,7 +109,7 @@ public record ProxyRouteSettings(
       route.reject(
           PREFIX,
           "a proxy route requires exactly one of prefix and grpc-service",
-          "Set either prefix or grpc-service");
+          "Set either prefix or grpc-service. For all paths, set prefix = \"/\"");
     } else {
       prefix =
           grpc
@@ -109,6 +122,7 @@ public record ProxyRouteSettings(
     }
     return new ProxyRouteSettings(
         route.path(grpc ? GRPC_SERVICE : PREFIX),
+        route.has(HOST) ? route.string(HOST, HOST_NAME).toLowerCase(Locale.ROOT) : "",
         prefix,
         grpc,
         service(route, services),

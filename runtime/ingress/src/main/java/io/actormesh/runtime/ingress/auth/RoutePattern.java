@@ -143,7 +143,8 @@ final class RoutePattern {
   /** Returns whether this pattern can match a request of a proxy route. */
   boolean mayMatch(ProxyRouteSettings route) {
     if (byPath) {
-      return mayMatchRequests() && (path.overlaps(route.prefix()) || path.overlaps(route.label()));
+      return mayMatchRequests()
+          && (path.overlaps(route.prefix()) || path.overlaps(route.prefix() + "/*"));
     }
     return route.grpc()
         ? path.overlaps(route.service() + "/*")

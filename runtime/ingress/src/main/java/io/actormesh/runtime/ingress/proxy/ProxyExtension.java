@@ -6,7 +6,6 @@ import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressExtension;
 import io.actormesh.runtime.ingress.RouteMatcher;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -28,13 +27,19 @@ public final class ProxyExtension implements IngressExtension {
 
   @Override
   public RouteMatcher start(IngressContext context) {
-    ProxyRoute[] longestFirst =
+    ProxyRoute[] ordered =
         routes.stream()
-            .sorted(Comparator.comparingInt(route -> -route.prefix().length()))
+            .sorted(ProxyMatching.PRECEDENCE)
             .map(route -> new ProxyRoute(route, services.apply(route.service()), context))
             .toArray(ProxyRoute[]::new);
+    for (ProxyRoute route : ordered) {
+      ProxyRouteSettings settings = route.settings;
+      if (settings.grpc() && !settings.isGrpcPattern() && settings.host().isEmpty()) {
+        context.addProxiedGrpcService(settings.prefix().substring(1), route.calls::isAvailable);
+      }
+    }
     return (exchange, path) -> {
-      for (ProxyRoute route : longestFirst) {
+      for (ProxyRoute route : ordered) {
         AttachedRoute match = route.match(exchange, path);
         if (match != null) {
           return match;

@@ -18,7 +18,6 @@ import io.actormesh.runtime.policy.SessionPolicy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,6 @@ final class ProxyRoute {
 
   /** The default timeout of HTTP requests, which allows for long polls. */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-
-  private static final Pattern GRPC_METHOD = Pattern.compile("/\\w{1,128}");
 
   final ProxyRouteSettings settings;
   final ExternalCalls calls;
@@ -58,14 +55,25 @@ final class ProxyRoute {
 
   /** Returns this route for one request, or null if the request does not match. */
   @Nullable AttachedRoute match(RequestExchange exchange, String path) {
-    if (exchange.isGrpc() != settings.grpc() || !ProxyPaths.hasPrefix(path, settings.prefix())) {
+    if (exchange.isGrpc() != settings.grpc()) {
       return null;
     }
-    if (!settings.grpc()) {
-      return new Match(exchange, exchange.request.method().value());
+    String operation = operation(exchange.request, path);
+    return operation != null && matchesHost(exchange.request)
+        ? new Match(exchange, operation)
+        : null;
+  }
+
+  private @Nullable String operation(HttpRequest request, String path) {
+    if (settings.grpc()) {
+      return ProxyMatching.grpcMethod(settings.prefix(), path);
     }
-    String method = path.substring(settings.prefix().length());
-    return GRPC_METHOD.matcher(method).matches() ? new Match(exchange, method.substring(1)) : null;
+    return ProxyPaths.hasPrefix(path, settings.prefix()) ? request.method().value() : null;
+  }
+
+  private boolean matchesHost(HttpRequest request) {
+    return settings.host().isEmpty()
+        || ProxyMatching.matchesHost(settings.host(), request.getUri().getHost().address());
   }
 
   /** Returns whether the request's method or the service's policy makes it idempotent. */
@@ -174,6 +182,11 @@ final class ProxyRoute {
 
     @Override
     public boolean isFallback() {
+      return settings.host().isEmpty() && (!settings.grpc() || settings.isGrpcPattern());
+    }
+
+    @Override
+    public boolean acceptsIrregularTarget() {
       return !settings.grpc();
     }
 
