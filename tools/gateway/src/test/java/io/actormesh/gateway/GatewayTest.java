@@ -1,0 +1,136 @@
+package io.actormesh.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.actormesh.test.StartsJvms;
+import io.actormesh.testkit.jvm.JvmMesh;
+import io.actormesh.testkit.jvm.JvmNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the gateway in its own JVM, with the configuration from the manual. */
+@Tag("extended")
+@StartsJvms
+class GatewayTest {
+
+  private final JvmMesh mesh = JvmMesh.of(Gateway.class, 1);
+  private final BlockingQueue<HttpExchange> held = new LinkedBlockingQueue<>();
+  private HttpServer backend;
+  @TempDir Path folder;
+
+  @BeforeEach
+  void startBackend() throws IOException {
+    backend = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    backend.createContext("/", GatewayTest::echoPath);
+    backend.createContext("/held", held::add);
+    backend.start();
+  }
+
+  @AfterEach
+  void stop() {
+    mesh.close();
+    backend.stop(0);
+  }
+
+  @Test
+  void routesAppliesPoliciesAndDrains() throws Exception {
+    String page = Files.readString(Path.of("../../docs/how-to/gateway.md"));
+    String config =
+        page.replaceFirst("(?s).*?```hocon\n(.*?)```.*", "$1")
+            .replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + backend.getAddress().getPort());
+    Path file = Files.writeString(folder.resolve("gateway.conf"), config);
+    JvmNode node = mesh.start(List.of(mesh.node("a").arguments(file.toString()))).get(0);
+
+    assertThat(read(send(node, "API.example.com:80", "/billing/7"))).endsWith("path /7");
+    assertThat(read(send(node, "www.example.com", "/billing/7"))).endsWith("path /billing/7");
+    assertThat(read(send(node, "www.example.com", "/docs"))).endsWith("path /docs");
+    assertThat(read(send(node, "example.org", "/billing/7"))).startsWith("HTTP/1.1 404");
+    assertThat(status("GET", node.adminUri("/ui/"), "")).isEqualTo(200);
+
+    URI policy = node.adminUri("/mesh/v1/policies/billing");
+    assertThat(status("PATCH", policy, "deadline = 50 ms")).isEqualTo(200);
+    assertThat(read(send(node, "api.example.com", "/billing/held"))).startsWith("HTTP/1.1 504");
+
+    Socket inFlight = send(node, "www.example.com", "/held/drain");
+    HttpExchange exchange;
+    do {
+      exchange = requireNonNull(held.poll(60, SECONDS));
+    } while (!exchange.getRequestURI().getPath().endsWith("drain"));
+    node.sigterm();
+    await().until(() -> !node.ready());
+    echoPath(exchange);
+    assertThat(read(inFlight)).endsWith("path /held/drain");
+    assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(143);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "other.conf | '' | Cannot read the configuration file",
+        "gateway.conf | '' | declares no route",
+        "gateway.conf | actormesh { | gateway.conf: 1",
+        "gateway.conf | actormesh.ingress.proxy = [{ prefix = /, service = a }] | is not declared"
+      })
+  void explainsWhyItCannotStart(String name, String config, String message) throws Exception {
+    Files.writeString(folder.resolve("gateway.conf"), config);
+
+    JvmNode node = mesh.node("a").arguments(folder.resolve(name).toString()).launch();
+
+    assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(1);
+    assertThat(node.log()).contains(message).doesNotContain("\tat ");
+  }
+
+  private static void echoPath(HttpExchange exchange) throws IOException {
+    byte[] body = ("path " + exchange.getRequestURI().getPath()).getBytes(UTF_8);
+    exchange.sendResponseHeaders(200, body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  /** Sends a request on a socket, because the JDK's client cannot set the {@code Host} header. */
+  private static Socket send(JvmNode node, String host, String path) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.uri("/").getPort());
+    socket.setSoTimeout(60_000);
+    String head = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+    socket.getOutputStream().write(head.getBytes(UTF_8));
+    return socket;
+  }
+
+  private static String read(Socket socket) throws IOException {
+    try (socket) {
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  private static int status(String method, URI uri, String body) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(uri).method(method, BodyPublishers.ofString(body)).build();
+    return HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode();
+  }
+}
