@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>actormesh-samples</artifactId>
@@ -19,6 +19,7 @@
     <module>feed</module>
     <module>resilience</module>
     <module>overload</module>
+    <module>pipeline</module>
     <module>polyglot</module>
     <module>demo</module>
   </modules>

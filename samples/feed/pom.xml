@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh-samples</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>actormesh-sample-feed</artifactId>

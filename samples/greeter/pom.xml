@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh-samples</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>actormesh-sample-greeter</artifactId>
@@ -21,6 +21,11 @@
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-grpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-test-support</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -38,6 +38,11 @@
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-validation</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

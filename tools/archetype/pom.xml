@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -37,6 +37,14 @@
         <excludes>
           <exclude>archetype-resources/pom.xml</exclude>
         </excludes>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

@@ -7,7 +7,7 @@
        manages. The root POM inherits from this POM, so each version is declared only once. -->
   <groupId>io.actormesh</groupId>
   <artifactId>actormesh-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Actormesh BOM</name>
   <description>Manages the versions of the Actormesh modules and of the libraries that must be compatible with them.</description>
@@ -21,6 +21,8 @@
   </licenses>
 
   <properties>
+    <!-- The version of Actormesh. build-config/release overrides it. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <!-- Pekko fails to start if its core modules have different versions, so they share one version property. -->
     <scala.binary.version>2.13</scala.binary.version>
     <!-- The highest patch release that Pekko, Pekko HTTP or jackson-module-scala was built against. -->
@@ -228,7 +230,65 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>2.46.1</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- Writes the version into the installed and deployed POMs, whose readers cannot resolve the property. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
+
+  <profiles>
+    <!-- Signs all artifacts with the secret key in MAVEN_GPG_KEY. build-config/release activates this profile. -->
+    <profile>
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <configuration>
+              <signer>bc</signer>
+              <useAgent>false</useAgent>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.actormesh</groupId>
     <artifactId>actormesh</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -43,7 +43,9 @@
           <!-- Always builds the fat jar, because ShippedMeshctlTest runs it. -->
           <skip>false</skip>
           <!-- Uses a separate file, because tests depend on the module's regular jar. -->
-          <outputFile>${project.build.directory}/meshctl.jar</outputFile>
+          <finalName>meshctl</finalName>
+          <shadedArtifactAttached>true</shadedArtifactAttached>
+          <shadedClassifierName>all</shadedClassifierName>
         </configuration>
       </plugin>
     </plugins>

@@ -37,7 +37,7 @@ final class BuiltRepository {
 
   /** Returns the version of this build's artifacts. */
   static String version() {
-    return model(ROOT).getParent().getVersion();
+    return model(ROOT.resolve("tools/bom")).getProperties().getProperty("revision");
   }
 
   private static Path create() {
@@ -77,7 +77,8 @@ final class BuiltRepository {
     String name = model.getArtifactId() + "-" + version;
     Path target = repository.resolve("io/actormesh").resolve(model.getArtifactId());
     Path directory = Files.createDirectories(target.resolve(version));
-    Files.copy(module.resolve("pom.xml"), directory.resolve(name + ".pom"), REPLACE_EXISTING);
+    String pom = Files.readString(module.resolve("pom.xml")).replace("${revision}", version);
+    Files.writeString(directory.resolve(name + ".pom"), pom);
     Path jar = module.resolve("target").resolve(name + ".jar");
     // Modules that no test depends on may not have been built.
     if (Files.exists(jar)) {

@@ -33,6 +33,7 @@ class StartAProjectTest {
           terminal.run(block);
         }
       }
+      assertThat(terminal.run("curl -s localhost:7626/mesh/v1/nodes")).contains("1.0-SNAPSHOT");
       assertThat(List.of(terminal.stopLastNode(), terminal.stopLastNode()))
           .containsOnly(TERMINATED);
 

@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

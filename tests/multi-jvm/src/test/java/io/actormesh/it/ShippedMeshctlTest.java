@@ -58,6 +58,11 @@ class ShippedMeshctlTest {
   }
 
   @Test
+  void printsTheVersionOfTheBuild() throws Exception {
+    assertThat(meshctl("--version").out()).containsPattern("^meshctl \\d+\\.\\d+\\.\\d+");
+  }
+
+  @Test
   void wrongAddressIsReportedWithSuggestedFix() throws Exception {
     CommandRun unreachable = meshctl("nodes", "-a", "127.0.0.1:1");
     assertThat(unreachable.code()).isEqualTo(4);

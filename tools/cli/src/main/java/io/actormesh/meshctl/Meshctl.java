@@ -1,5 +1,7 @@
 package io.actormesh.meshctl;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStream;
@@ -20,7 +22,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 @Command(
     name = "meshctl",
-    version = "meshctl 0.1.0",
     description = "Inspects and manages a mesh through the admin port of any node.",
     synopsisSubcommandLabel = "<command>",
     sortOptions = false)
@@ -64,6 +65,10 @@ public final class Meshctl {
   static CommandLine commandLine(CommandEnvironment environment) {
     CommandContext context = new CommandContext(environment);
     CommandSpec root = CommandSpec.forAnnotatedObject(new Meshctl());
+    root.version(
+        "meshctl "
+            + requireNonNullElse(
+                Meshctl.class.getPackage().getImplementationVersion(), "(not packaged)"));
     root.addMixin("common", CommandSpec.forAnnotatedObject(context.options()));
     CommandLine line = new CommandLine(root);
     Commands.addTo(line, context);
