@@ -1,0 +1,6 @@
+@echo off
+rem Starts the gateway. Requires Java 17 or later, in JAVA_HOME or on the PATH.
+setlocal
+set "JAVA=java"
+if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
+"%JAVA%" -XX:+ExitOnOutOfMemoryError -jar "%~dp0..\lib\actormesh-gateway.jar" %*
