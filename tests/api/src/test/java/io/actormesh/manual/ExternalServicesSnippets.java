@@ -14,7 +14,10 @@ final class ExternalServicesSnippets {
   void send(ServiceClients clients, String json) {
     ExternalClient billing = clients.external("billing");
     billing.send("/invoices/7", HttpRequest.Builder::GET).thenApply(ExternalReply::text);
-    billing.send("/invoices", request -> request.header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofString(json)), Duration.ofSeconds(2));
+    billing.send(
+        "/invoices",
+        request ->
+            request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)),
+        Duration.ofSeconds(2));
   }
 }

@@ -47,13 +47,18 @@ final class GrpcSnippets {
   }
 
   sealed interface Command {}
+
   record AddItem(AddItemRequest request, ActorRef<Empty> replyTo) implements Command {}
+
   record GetCart(GetCartRequest request, ActorRef<StatusReply<Cart>> replyTo) implements Command {}
 
   static final ServiceContract<Command> CONTRACT =
-      ProtoService.implement(Shop.getDescriptor().findServiceByName("CartService"), ServiceContract.of("cart", Command.class));
+      ProtoService.implement(
+          Shop.getDescriptor().findServiceByName("CartService"),
+          ServiceContract.of("cart", Command.class));
 
-  record Greet(@ProtoNumber(296166939) String fullName, ActorRef<Greeting> replyTo) implements Command {}
+  record Greet(@ProtoNumber(296166939) String fullName, ActorRef<Greeting> replyTo)
+      implements Command {}
 
   void chooseStatus(GetCart get) {
     get.replyTo().tell(StatusReply.error(GrpcException.of(GrpcCode.NOT_FOUND, "No such order")));

@@ -22,17 +22,20 @@ final class HttpSnippets {
 
   void routes() {
     MeshNode.builder()
-        .expose(Orders.CONTRACT, http -> http
-            .get("/orders/{id}", GetOrder.class)
-            .get("/orders{?customer,tags}", FindOrders.class)
-            .put("/orders/{id}{?dryRun}", PlaceOrder.class)
-            .delete("/orders/{id}", CancelOrder.class))
+        .expose(
+            Orders.CONTRACT,
+            http ->
+                http.get("/orders/{id}", GetOrder.class)
+                    .get("/orders{?customer,tags}", FindOrders.class)
+                    .put("/orders/{id}{?dryRun}", PlaceOrder.class)
+                    .delete("/orders/{id}", CancelOrder.class))
         .start();
   }
 
   Optional<String> baggage() {
     // With actormesh.ingress.baggage = [X-Tenant]. Baggage names are lowercase.
-    Optional<String> tenant = CallContext.current().map(context -> context.baggage().get("x-tenant"));
+    Optional<String> tenant =
+        CallContext.current().map(context -> context.baggage().get("x-tenant"));
     return tenant;
   }
 }

@@ -14,7 +14,8 @@ final class KeyedServicesSnippets {
 
   public sealed interface Command {}
 
-  public record AddItem(String cartId, String item, int count, ActorRef<Contents> replyTo) implements Command {}
+  public record AddItem(String cartId, String item, int count, ActorRef<Contents> replyTo)
+      implements Command {}
 
   public record Show(String cartId, ActorRef<Contents> replyTo) implements Command {}
 
@@ -31,10 +32,9 @@ final class KeyedServicesSnippets {
   }
 
   static MeshNode start() {
-    return
-        MeshNode.builder()
-            .host(Cart.CONTRACT, Placement.keyed("cartId"), cartId -> Cart.create(cartId))
-            .expose(Cart.CONTRACT, http -> http.post("/carts/{cartId}/items", AddItem.class))
-            .start();
+    return MeshNode.builder()
+        .host(Cart.CONTRACT, Placement.keyed("cartId"), cartId -> Cart.create(cartId))
+        .expose(Cart.CONTRACT, http -> http.post("/carts/{cartId}/items", AddItem.class))
+        .start();
   }
 }

@@ -45,12 +45,10 @@ final class MigrateAJournalSnippets {
   }
 
   static MeshNode start() {
-    return
-        MeshNode.builder().host(Account.CONTRACT, Placement.keyed("id"), Account::new).start();
+    return MeshNode.builder().host(Account.CONTRACT, Placement.keyed("id"), Account::new).start();
   }
 
   static KeyedPlacement placement() {
-    return
-        Placement.keyed("id").storing(Account.Event.class, Account.Balance.class);
+    return Placement.keyed("id").storing(Account.Event.class, Account.Balance.class);
   }
 }

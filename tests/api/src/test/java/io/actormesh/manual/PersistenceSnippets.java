@@ -50,15 +50,17 @@ final class PersistenceSnippets {
   }
 
   static MeshNode start() {
-    return
-        MeshNode.builder()
-            .host(Cart.CONTRACT, Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class), Cart::new)
-            .start();
+    return MeshNode.builder()
+        .host(
+            Cart.CONTRACT,
+            Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
+            Cart::new)
+        .start();
   }
 
   static void checkSchema() throws IOException {
     StoredSchema schema = StoredSchema.of("cart", Cart.Event.class, Cart.Contents.class);
-    schema.writeTo(Path.of("src/test/resources/cart.stored"));       // once for each release
+    schema.writeTo(Path.of("src/test/resources/cart.stored")); // once for each release
     schema.assertCanRead(Path.of("src/test/resources/cart.stored")); // in a test
   }
 }

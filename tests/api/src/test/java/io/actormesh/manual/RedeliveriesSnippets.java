@@ -27,12 +27,13 @@ final class RedeliveriesSnippets {
   }
 
   static EventHandler<Canceled> handler() {
-    return
-        (event, clients) ->
-            clients
-                .client(Account.CONTRACT)
-                .step("refund")
-                .<Long>ask(replyTo -> new Deposit(event.key(), event.value().cents(), replyTo))
-                .thenCompose(balance -> clients.publisher(REFUNDS).step("notify").publish(new Refunded(event.key())));
+    return (event, clients) ->
+        clients
+            .client(Account.CONTRACT)
+            .step("refund")
+            .<Long>ask(replyTo -> new Deposit(event.key(), event.value().cents(), replyTo))
+            .thenCompose(
+                balance ->
+                    clients.publisher(REFUNDS).step("notify").publish(new Refunded(event.key())));
   }
 }

@@ -27,7 +27,9 @@ final class RemindersSnippets {
     public record Expire(String cartId, ActorRef<Done> replyTo) implements Command {}
 
     public static final ServiceContract<Command> CONTRACT =
-        ServiceContract.builder("cart", Command.class).operation(Expire.class, OperationBuilder::internal).build();
+        ServiceContract.builder("cart", Command.class)
+            .operation(Expire.class, OperationBuilder::internal)
+            .build();
 
     sealed interface Event {}
 
@@ -46,7 +48,8 @@ final class RemindersSnippets {
 
     @SuppressWarnings("FutureReturnValueIgnored")
     void schedule() {
-      reminders.<Done>at("expiry", Instant.now().plus(Duration.ofDays(7)), replyTo -> new Expire(cartId, replyTo));
+      reminders.<Done>at(
+          "expiry", Instant.now().plus(Duration.ofDays(7)), replyTo -> new Expire(cartId, replyTo));
       reminders.<Done>every("report", Duration.ofHours(1), replyTo -> new Report(cartId, replyTo));
       reminders.cancel(cartId, "expiry");
     }
@@ -62,7 +65,10 @@ final class RemindersSnippets {
           .forAnyState()
           .onCommand(
               Expire.class,
-              expire -> Effect().persist(new Expired()).thenReply(expire.replyTo(), state -> Done.getInstance()))
+              expire ->
+                  Effect()
+                      .persist(new Expired())
+                      .thenReply(expire.replyTo(), state -> Done.getInstance()))
           .build();
     }
 
@@ -73,12 +79,11 @@ final class RemindersSnippets {
   }
 
   static MeshNode start() {
-    return
-        MeshNode.builder()
-            .hostWith(
-                Cart.CONTRACT,
-                Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
-                (clients, cartId) -> new Cart(cartId, clients.reminders(Cart.CONTRACT)))
-            .start();
+    return MeshNode.builder()
+        .hostWith(
+            Cart.CONTRACT,
+            Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
+            (clients, cartId) -> new Cart(cartId, clients.reminders(Cart.CONTRACT)))
+        .start();
   }
 }

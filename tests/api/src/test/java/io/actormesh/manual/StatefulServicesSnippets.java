@@ -14,9 +14,8 @@ final class StatefulServicesSnippets {
   private StatefulServicesSnippets() {}
 
   static Source<EventEnvelope, NotUsed> eventsByTag(MeshNode node) {
-    return
-        PersistenceQuery.get(node.system())
-            .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
-            .eventsByTag("carts", Offset.noOffset());
+    return PersistenceQuery.get(node.system())
+        .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
+        .eventsByTag("carts", Offset.noOffset());
   }
 }

@@ -20,9 +20,10 @@ final class StreamingSnippets {
   }
 
   MeshNodeBuilder expose(MeshNodeBuilder node) {
-    return node
-        .expose(Orders.CONTRACT, http -> http
-            .get("/orders/{id}/status", Orders.Watch.class)
-            .sse(Orders.Watch.class, event -> event.id("sequence").lastEventId("after")));
+    return node.expose(
+        Orders.CONTRACT,
+        http ->
+            http.get("/orders/{id}/status", Orders.Watch.class)
+                .sse(Orders.Watch.class, event -> event.id("sequence").lastEventId("after")));
   }
 }

@@ -41,6 +41,8 @@ final class TestAServiceSnippets {
   void pause(MeshCluster mesh, ServiceClient<Greeter.Command> greeter) {
     mesh.pause(mesh.node(1));
 
-    await().ignoreExceptions().until(() -> greeter.<Greeting>ask(r -> new Greet("Cy", r)).get() != null);
+    await()
+        .ignoreExceptions()
+        .until(() -> greeter.<Greeting>ask(r -> new Greet("Cy", r)).get() != null);
   }
 }
