@@ -1,8 +1,6 @@
 package io.actormesh.gateway;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.StartException;
@@ -11,7 +9,6 @@ import java.io.File;
 /** Starts a node that serves the proxy routes of a configuration file. */
 public final class Gateway {
 
-  private static final String ROUTES = "actormesh.ingress.proxy";
   private static final int START_FAILED = 1;
   private static final int USAGE_ERROR = 2;
   private static final String USAGE =
@@ -32,25 +29,11 @@ public final class Gateway {
       exit(USAGE_ERROR, "Expected one argument, the configuration file.\n" + USAGE);
     } else {
       try {
-        MeshNode.builder().config(read(new File(argument))).start();
+        MeshNode.builder().config(GatewayFile.read(new File(argument))).start();
       } catch (ConfigException | ConfigurationException | StartException e) {
         exit(START_FAILED, String.valueOf(e.getMessage()));
       }
     }
-  }
-
-  private static Config read(File file) {
-    if (!file.exists() || file.isDirectory() || !file.canRead()) {
-      throw new ConfigException.Generic(
-          "Cannot read the configuration file " + file.getAbsolutePath() + ".");
-    }
-    Config settings = ConfigFactory.parseFile(file);
-    // A node without routes would be ready, but would not open its HTTP port.
-    if (ConfigFactory.load(settings).getList(ROUTES).isEmpty()) {
-      throw new ConfigException.Generic(
-          file + " declares no route. Add at least one to " + ROUTES + ".\n" + USAGE);
-    }
-    return settings;
   }
 
   private static void exit(int code, String message) {

@@ -63,7 +63,8 @@ class GatewayTest {
     String config =
         page.replaceFirst("(?s).*?```hocon\n(.*?)```.*", "$1")
             .replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + backend.getAddress().getPort());
-    Path file = Files.writeString(folder.resolve("gateway.conf"), config);
+    Files.writeString(folder.resolve("routes.conf"), config);
+    Path file = Files.writeString(folder.resolve("gateway.conf"), "include \"routes.conf\"");
     JvmNode node = mesh.start(List.of(mesh.node("a").arguments(file.toString()))).get(0);
 
     assertThat(read(send(node, "API.example.com:80", "/billing/7"))).endsWith("path /7");
@@ -92,7 +93,8 @@ class GatewayTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "other.conf | '' | Cannot read the configuration file",
+        "other.conf | '' | does not exist",
+        "gateway.conf | include \"rules.conf\" | rules.conf",
         "gateway.conf | '' | declares no route",
         "gateway.conf | actormesh { | gateway.conf: 1",
         "gateway.conf | actormesh.ingress.proxy = [{ prefix = /, service = a }] | is not declared"
