@@ -29,6 +29,7 @@ final class GrpcSnippets {
   record Cart() {}
 
   interface Shop {
+    @SuppressWarnings("DoNotCallSuggester")
     static FileDescriptor getDescriptor() {
       throw new UnsupportedOperationException();
     }

@@ -9,6 +9,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class PekkoHttpRoutesSnippets {
 
   record GreetingRoutes(RouteContext context) {
+    @SuppressWarnings("DoNotCallSuggester")
     Route route() {
       throw new UnsupportedOperationException();
     }
