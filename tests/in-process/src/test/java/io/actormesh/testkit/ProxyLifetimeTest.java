@@ -171,10 +171,10 @@ class ProxyLifetimeTest {
                     .formatted(application.port(), frozen.getLocalPort()))) {
       HttpClient http2 = HttpClient.newHttpClient();
       // The first response upgrades the connection, so that each timeout resets its stream
-      // immediately.
+      // immediately. The ingress rejects this request itself, so it cannot reach the frozen server.
       http2
           .sendAsync(
-              HttpRequest.newBuilder(mesh.uri("/openapi.json")).build(), BodyHandlers.discarding())
+              HttpRequest.newBuilder(mesh.uri("/a/%2e%2e")).build(), BodyHandlers.discarding())
           .join();
       HttpRequest request =
           HttpRequest.newBuilder(mesh.uri("/a")).timeout(Duration.ofSeconds(1)).build();
