@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
  */
 final class CborText {
   private static final int CODE_UNITS_TAG = 7_355_026;
+  private static final int BLOCK_CHARS = 128;
 
   private CborText() {}
 
@@ -39,12 +40,31 @@ final class CborText {
   }
 
   static boolean isWellFormed(String text) {
-    for (int i = 0; i < text.length(); i++) {
+    int i = text.length() < BLOCK_CHARS ? 0 : firstSurrogate(text);
+    for (; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))
           && Character.charCount(text.codePointAt(i++)) == 1) {
         return false;
       }
     }
     return true;
+  }
+
+  /**
+   * Returns the index of the first surrogate, or the length if there is none. Scanning an array is
+   * several times faster than calling {@code charAt}, which checks the string's encoding each time.
+   */
+  private static int firstSurrogate(String text) {
+    char[] block = new char[BLOCK_CHARS];
+    for (int start = 0; start < text.length(); start += BLOCK_CHARS) {
+      int count = Math.min(BLOCK_CHARS, text.length() - start);
+      text.getChars(start, start + count, block, 0);
+      for (int i = 0; i < count; i++) {
+        if (Character.isSurrogate(block[i])) {
+          return start + i;
+        }
+      }
+    }
+    return text.length();
   }
 }
