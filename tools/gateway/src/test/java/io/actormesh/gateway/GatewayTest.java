@@ -70,7 +70,9 @@ class GatewayTest {
     assertThat(read(send(node, "API.example.com:80", "/billing/7"))).endsWith("path /7");
     assertThat(read(send(node, "www.example.com", "/billing/7"))).endsWith("path /billing/7");
     assertThat(read(send(node, "www.example.com", "/docs"))).endsWith("path /docs");
-    assertThat(read(send(node, "example.org", "/billing/7"))).startsWith("HTTP/1.1 404");
+    assertThat(read(send(node, "example.org", "/billing/7")))
+        .startsWith("HTTP/1.1 404")
+        .contains("depend on the host", "example.org");
     assertThat(status("GET", node.adminUri("/ui/"), "")).isEqualTo(200);
 
     URI policy = node.adminUri("/mesh/v1/policies/billing");

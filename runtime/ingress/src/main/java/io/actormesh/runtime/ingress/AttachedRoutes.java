@@ -16,6 +16,7 @@ final class AttachedRoutes {
 
   private final IngressObserver observer;
   private final RouteMatcher[] matchers;
+  private final boolean exposesContracts;
   private final Map<String, RouteObserver> observers = new ConcurrentHashMap<>();
 
   /** Starts the given extensions and those on the class path. */
@@ -24,6 +25,7 @@ final class AttachedRoutes {
     ServiceLoader.load(IngressExtension.class, IngressExtension.class.getClassLoader())
         .forEach(extensions::add);
     this.observer = context.wiring().observer();
+    this.exposesContracts = !context.services().isEmpty();
     this.matchers = extensions.stream().map(e -> e.start(context)).toArray(RouteMatcher[]::new);
   }
 
@@ -58,12 +60,25 @@ final class AttachedRoutes {
   InvalidRequestException unknownGrpcMethod(String path) {
     boolean served = List.of(matchers).stream().anyMatch(RouteMatcher::servesGrpcContracts);
     String fix =
-        served
+        served || !exposesContracts
             ? "This node exposes no such service or operation."
             : "To serve exposed contracts over gRPC, add the module actormesh-grpc to the node's"
                 + " dependencies.";
     return new InvalidRequestException(
         ProblemDetails.of(FailureCode.NOT_FOUND, "Unknown gRPC method " + path + ". " + fix));
+  }
+
+  /** Adds the extensions' explanations to the error for a request that matches no route. */
+  InvalidRequestException explain(RequestExchange exchange, InvalidRequestException invalid) {
+    ProblemDetails problem = invalid.problem();
+    if (problem.code() != FailureCode.NOT_FOUND) {
+      return invalid;
+    }
+    StringBuilder detail = new StringBuilder(problem.detail());
+    for (RouteMatcher matcher : matchers) {
+      detail.append(matcher.explainMismatch(exchange));
+    }
+    return new InvalidRequestException(problem.withDetail(detail.toString()));
   }
 
   void onDrain() {

@@ -126,7 +126,7 @@ final class IngressHandler {
       if (exchange.isGrpc()) {
         InvalidRequestException unknown = attached.unknownGrpcMethod(path);
         return application == null
-            ? reject(exchange, unknown)
+            ? reject(exchange, attached.explain(exchange, unknown))
             : call(exchange, application.route(unknown));
       }
       if (request.method() == HttpMethods.OPTIONS) {
@@ -157,6 +157,8 @@ final class IngressHandler {
           : pending
               .thenCompose(ignored -> call(exchange, match, match.route()))
               .exceptionallyCompose(failure -> reject(exchange, failure));
+    } catch (InvalidRequestException invalid) {
+      return reject(exchange, attached.explain(exchange, invalid));
     } catch (Throwable failure) {
       return reject(exchange, failure);
     }

@@ -20,6 +20,11 @@ public interface RouteMatcher {
    */
   @Nullable AttachedRoute match(RequestExchange exchange, String path);
 
+  /** Returns text to append to the 404 of a request that matches no route, or an empty string. */
+  default String explainMismatch(RequestExchange exchange) {
+    return "";
+  }
+
   /** Called when the ingress starts to drain. */
   default void onDrain() {}
 

@@ -5,9 +5,11 @@ import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.IngressExtension;
+import io.actormesh.runtime.ingress.RequestExchange;
 import io.actormesh.runtime.ingress.RouteMatcher;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The ingress routes that {@code actormesh.ingress.proxy} declares. */
 public final class ProxyExtension implements IngressExtension {
@@ -27,18 +29,24 @@ public final class ProxyExtension implements IngressExtension {
 
   @Override
   public RouteMatcher start(IngressContext context) {
-    ProxyRoute[] ordered =
+    List<ProxyRoute> ordered =
         routes.stream()
             .sorted(ProxyMatching.PRECEDENCE)
             .map(route -> new ProxyRoute(route, services.apply(route.service()), context))
-            .toArray(ProxyRoute[]::new);
+            .toList();
     for (ProxyRoute route : ordered) {
       ProxyRouteSettings settings = route.settings;
       if (settings.grpc() && !settings.isGrpcPattern() && settings.host().isEmpty()) {
         context.addProxiedGrpcService(settings.prefix().substring(1), route.calls::isAvailable);
       }
     }
-    return (exchange, path) -> {
+    return new Matcher(ordered);
+  }
+
+  private record Matcher(List<ProxyRoute> ordered) implements RouteMatcher {
+
+    @Override
+    public @Nullable AttachedRoute match(RequestExchange exchange, String path) {
       for (ProxyRoute route : ordered) {
         AttachedRoute match = route.match(exchange, path);
         if (match != null) {
@@ -46,6 +54,15 @@ public final class ProxyExtension implements IngressExtension {
         }
       }
       return null;
-    };
+    }
+
+    @Override
+    public String explainMismatch(RequestExchange exchange) {
+      return ordered.stream().allMatch(route -> route.settings.host().isEmpty())
+          ? ""
+          : " Routes also depend on the host, which is \""
+              + exchange.request.getUri().getHost().address()
+              + "\". Check the Host header and actormesh.ingress.proxy.";
+    }
   }
 }
