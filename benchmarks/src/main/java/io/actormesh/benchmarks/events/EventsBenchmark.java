@@ -12,7 +12,7 @@ import java.util.Locale;
 public final class EventsBenchmark {
 
   /** The sections in their default order. The first one also warms up the JVM for the others. */
-  private static final List<String> SECTIONS = List.of("writes", "latency", "backlog");
+  private static final List<String> SECTIONS = List.of("writes", "latency", "backlog", "triggers");
 
   private static final double SCALE = Double.parseDouble(System.getProperty("events.scale", "1"));
 
@@ -33,6 +33,7 @@ public final class EventsBenchmark {
       switch (section) {
         case "writes" -> WriteRate.measure(store);
         case "latency" -> DeliveryLatency.measure(store);
+        case "triggers" -> TriggerCost.measure(store);
         default -> Backlog.measure(store);
       }
       System.out.println();
