@@ -33,9 +33,10 @@ final class GatewayFile {
     if (file.getName().matches("(?i).*\\.ya?ml")) {
       throw new ConfigException.Generic(file + ": YAML is not supported. Use HOCON or JSON.");
     }
+    // Includes are resolved against the file's directory, which a bare file name does not have.
     Config settings =
         ConfigFactory.parseFile(
-            file,
+            file.getAbsoluteFile(),
             ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(new Required(null)));
     // A node without routes would be ready, but would not open its HTTP port.
     if (ConfigFactory.load(settings).getList(ROUTES).isEmpty()) {
@@ -56,14 +57,33 @@ final class GatewayFile {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
-      return requireNonNull(standard)
-          .include(context.setParseOptions(context.parseOptions().setAllowMissing(false)), name);
+      try {
+        return requireNonNull(standard)
+            .include(context.setParseOptions(context.parseOptions().setAllowMissing(false)), name);
+      } catch (ConfigException.IO e) {
+        throw unreadable(name, "the directory of the including file", e);
+      }
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-      return ConfigFactory.parseFileAnySyntax(file, context.parseOptions().setAllowMissing(false))
-          .root();
+      try {
+        return ConfigFactory.parseFileAnySyntax(
+                file.getAbsoluteFile(), context.parseOptions().setAllowMissing(false))
+            .root();
+      } catch (ConfigException.IO e) {
+        throw unreadable(file.getPath(), "the working directory", e);
+      }
+    }
+
+    private static ConfigException unreadable(String name, String base, Throwable cause) {
+      return new ConfigException.Generic(
+          "Cannot read the included file "
+              + name
+              + ". Check its name and permissions; a relative name starts at "
+              + base
+              + ".",
+          cause);
     }
   }
 }

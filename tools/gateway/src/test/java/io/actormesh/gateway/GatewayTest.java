@@ -96,7 +96,8 @@ class GatewayTest {
       delimiter = '|',
       value = {
         "other.conf | '' | does not exist",
-        "gateway.conf | include \"rules.conf\" | rules.conf",
+        "gateway.conf | include \"rules.conf\" | Cannot read the included file rules.conf",
+        "gateway.conf | include file(\"rules.conf\") | Cannot read the included file rules.conf",
         "gateway.conf | '' | declares no route",
         "gateway.conf | actormesh { | gateway.conf: 1",
         "gateway.conf | actormesh.ingress.proxy = [{ prefix = /, service = a }] | is not declared"
@@ -108,6 +109,34 @@ class GatewayTest {
 
     assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(1);
     assertThat(node.log()).contains(message).doesNotContain("\tat ");
+  }
+
+  @Test
+  void readsIncludesOfAFileInTheWorkingDirectory() throws Exception {
+    Files.writeString(folder.resolve("gateway.conf"), "include \"routes.conf\"");
+    // The invalid route shows that the file was read, and ends the process before it opens a port.
+    Files.writeString(
+        folder.resolve("routes.conf"), "actormesh.ingress.proxy = [{ prefix = /, service = a }]");
+    Path log = folder.resolve("log");
+
+    Process gateway =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Gateway.class.getName(),
+                "gateway.conf")
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertThat(gateway.waitFor(JvmMesh.START_LIMIT.toSeconds(), SECONDS)).isTrue();
+    } finally {
+      gateway.destroyForcibly();
+    }
+
+    assertThat(Files.readString(log)).contains("is not declared");
   }
 
   private static void echoPath(HttpExchange exchange) throws IOException {
