@@ -267,7 +267,8 @@ public enum FailureCode {
       404,
       NO,
       "No route matches the request path.",
-      "Check the path: use POST /{service}/{operation} or a route that the node exposes."),
+      "Check the path and the host. The default route of an exposed service is"
+          + " POST /{service}/{operation}."),
   METHOD_NOT_ALLOWED(
       "MESH-METHOD-NOT-ALLOWED",
       405,
