@@ -2,6 +2,10 @@ package io.actormesh.membership.cluster;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * A measurement of how much slower this process runs than it would on an idle machine.
@@ -14,7 +18,8 @@ import java.lang.management.ThreadMXBean;
 final class CpuContention {
 
   /** The instance that all actor systems of this process share. */
-  static final CpuContention PROCESS = new CpuContention();
+  static final CpuContention PROCESS =
+      new CpuContention(PauseAwareClock::monotonicMillis, CpuContention::measure);
 
   /** Several time slices, so that the thread has to compete for the CPU. */
   private static final long WORK_NANOS = 20_000_000;
@@ -25,23 +30,24 @@ final class CpuContention {
   /** The time for which a high result counts. Results vary, and peers need time to catch up. */
   private static final long PEAK_MILLIS = 15_000;
 
-  private long measuredAt = Long.MIN_VALUE / 2;
-  private long peakAt = Long.MIN_VALUE / 2;
-  private double peak = 1;
+  private final LongSupplier ticker;
+  private final DoubleSupplier measurement;
+  private final TreeMap<Long, Double> resultsByTime = new TreeMap<>();
 
-  private CpuContention() {}
+  CpuContention(LongSupplier ticker, DoubleSupplier measurement) {
+    this.ticker = ticker;
+    this.measurement = measurement;
+  }
 
   /** Returns the recent maximum of elapsed time per CPU time. This method blocks briefly. */
   synchronized double slowdown() {
-    if (PauseAwareClock.monotonicMillis() - measuredAt >= VALID_MILLIS) {
-      double latest = measure();
-      measuredAt = PauseAwareClock.monotonicMillis();
-      if (latest >= peak || measuredAt - peakAt >= PEAK_MILLIS) {
-        peak = latest;
-        peakAt = measuredAt;
-      }
+    if (resultsByTime.isEmpty() || ticker.getAsLong() - resultsByTime.lastKey() >= VALID_MILLIS) {
+      double latest = measurement.getAsDouble();
+      long now = ticker.getAsLong();
+      resultsByTime.headMap(now - PEAK_MILLIS, true).clear();
+      resultsByTime.put(now, latest);
     }
-    return peak;
+    return Collections.max(resultsByTime.values());
   }
 
   private static double measure() {

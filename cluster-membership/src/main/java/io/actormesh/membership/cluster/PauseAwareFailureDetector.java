@@ -55,6 +55,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
   private long nextProbeAt;
   private boolean refused;
   private long lastAvailableAt;
+  private long lastUnsuspectedAt;
   private long extensionMillis;
 
   /**
@@ -97,13 +98,14 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
     long now = clock.millis();
     if (super.isAvailable()) {
       lastAvailableAt = now;
+      lastUnsuspectedAt = now;
       extensionMillis = 0;
       refused = false;
       return true;
     }
     long overdueMillis = now - lastAvailableAt;
     // One measurement can fall into a lull, so later ones can still withdraw the suspicion.
-    if (!refused && overdueMillis < extensionMillis + REVIEW_MILLIS) {
+    if (!refused && now - lastUnsuspectedAt < REVIEW_MILLIS) {
       double excess = slowdown.getAsDouble() / TOLERATED_SLOWDOWN;
       double factor = Math.min(MAX_FACTOR, excess * excess);
       extensionMillis = Math.max(0, (long) (pauseMillis * (factor - 1)));
@@ -113,7 +115,11 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
       nextProbeAt = now + REVIEW_MILLIS;
       refused = refuses.test(hostPort);
     }
-    return !refused && overdueMillis < extensionMillis;
+    if (refused || overdueMillis >= extensionMillis) {
+      return false;
+    }
+    lastUnsuspectedAt = now;
+    return true;
   }
 
   @Override

@@ -107,6 +107,17 @@ class PauseAwareFailureDetectorTest {
     assertThat(detector.isAvailable()).isTrue();
   }
 
+  @Test
+  void suspicionFromALullIsWithdrawnAfterALongSilence() {
+    slowdown = 60;
+    assertThat(staysAvailableFor(Duration.ofSeconds(30))).isTrue();
+    slowdown = 1;
+    assertThat(staysAvailableFor(Duration.ofSeconds(1))).isFalse();
+
+    slowdown = 60;
+    assertThat(staysAvailableFor(Duration.ofSeconds(30))).isTrue();
+  }
+
   private boolean staysAvailableFor(Duration silence) {
     for (long elapsed = 0; elapsed < silence.toMillis(); elapsed += POLL_INTERVAL_MILLIS) {
       nowMillis += POLL_INTERVAL_MILLIS;
