@@ -36,6 +36,13 @@ public final class ClusterBenchmark {
   }
 
   public static void main(String[] arguments) throws Exception {
+    // After a failure, the load's thread would keep this JVM and all nodes running.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (thread, failure) -> {
+              thread.getThreadGroup().uncaughtException(thread, failure);
+              System.exit(1);
+            });
     List<Integer> sizes =
         arguments.length == 0
             ? DEFAULT_SIZES
