@@ -67,14 +67,34 @@ final class BufferSink extends OutputStream {
     if (length > maxBytes - written) {
       throw tooLarge(maxBytes);
     }
-    if (current == null) {
-      current = allocator.buffer(length);
-      buffer = current;
-    } else if (length > current.maxWritableBytes()) {
-      // The first part of the message is in a plain array, which cannot grow.
-      current = allocator.buffer(written + length).writeBytes(current);
+    if (current == null || length > current.writableBytes()) {
+      current = grow(allocator, current, length);
       buffer = current;
     }
     return current;
+  }
+
+  /**
+   * Returns a buffer with the contents of {@code current} and room for {@code length} more bytes.
+   * If direct memory is exhausted, the buffer is on the heap: a message counts against a memory
+   * budget only after it is encoded, and the error would make Pekko stop the JVM.
+   */
+  static ByteBuf grow(ByteBufAllocator allocator, @Nullable ByteBuf current, int length) {
+    int capacity = current == null ? length : current.writerIndex() + length;
+    ByteBuf larger;
+    try {
+      // The first part of a message may be in a plain array, which cannot grow.
+      if (current != null && length <= current.maxWritableBytes()) {
+        return current.ensureWritable(length);
+      }
+      larger = allocator.buffer(capacity);
+    } catch (OutOfMemoryError exhausted) {
+      larger = Unpooled.buffer(capacity);
+    }
+    if (current != null) {
+      larger.writeBytes(current);
+      current.release();
+    }
+    return larger;
   }
 }

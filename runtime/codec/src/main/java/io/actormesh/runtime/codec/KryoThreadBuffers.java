@@ -79,7 +79,7 @@ final class KryoThreadBuffers {
       }
       byte[] written = output.getBuffer();
       retainIfSmall(written);
-      return allocator.buffer(length).writeBytes(written, 0, length);
+      return BufferSink.grow(allocator, null, length).writeBytes(written, 0, length);
     } finally {
       // A large message may have grown the output buffer, so switch back to the reusable array.
       output.setBuffer(retained, retained.length);
