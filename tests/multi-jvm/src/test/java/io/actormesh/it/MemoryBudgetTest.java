@@ -254,6 +254,18 @@ class MemoryBudgetTest {
 
   @AfterEach
   void assertBudgetsReleasedAfterClientsDisconnect() {
+    // Queued downloads would otherwise use memory during the next test.
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () ->
+                Http.get(host.adminUri("/metrics"))
+                    .lines()
+                    .filter(line -> line.startsWith("mesh_instance_queued{"))
+                    .filter(line -> line.contains("service=\"bulk\""))
+                    .map(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .toList(),
+            queued -> !queued.isEmpty() && queued.stream().allMatch(calls -> calls == 0));
     for (JvmNode node : List.of(host, edge)) {
       for (String budget : List.of(BODIES, BUFFERS, LINKS)) {
         await(node.name() + " " + budget)
