@@ -58,6 +58,21 @@
       <artifactId>actormesh-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-state</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Spring Boot 3.5's Actuator fails to start if it finds the exporter's SDK modules without this one. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>

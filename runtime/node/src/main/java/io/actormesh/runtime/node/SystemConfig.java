@@ -25,6 +25,9 @@ final class SystemConfig {
   static final String DRAIN_ON_TERMINATE =
       "pekko.coordinated-shutdown.run-by-actor-system-terminate";
 
+  private static final String DRAIN_ON_JVM_EXIT =
+      "pekko.coordinated-shutdown.run-by-jvm-shutdown-hook";
+
   private static final String ROLES = "pekko.cluster.roles";
 
   private static final String DRAIN_TIMEOUT =
@@ -64,6 +67,12 @@ final class SystemConfig {
     // An application with a guardian expects system.terminate() to shut down gracefully, as in
     // Pekko. In other applications, it behaves like a crash.
     values.put(DRAIN_ON_TERMINATE, plan.system().guardian().isPresent());
+    // A container such as Spring drains the node from its own shutdown hook. Artery's hook waits
+    // only
+    // for Pekko's, so it would close the transport before the node can leave the cluster.
+    if (!application.getBoolean(DRAIN_ON_JVM_EXIT)) {
+      values.put("pekko.jvm-shutdown-hooks", false);
+    }
     override(Lifecycle.FailedStart.class, "exit-jvm", false);
     override(Lifecycle.Closed.class, "exit-jvm", false);
     override(Lifecycle.GuardianFailed.class, "exit-code", 1);

@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 class NodeConfigTest {
 
   private static final String FLIGHT_RECORDER = "pekko.java-flight-recorder.enabled";
+  private static final String HOOKS = "pekko.jvm-shutdown-hooks";
+  private static final String NO_DRAIN_HOOK =
+      "pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off";
 
   @Test
   void pekkoFlightRecorderIsOffUnlessApplicationEnablesIt() {
@@ -17,7 +20,27 @@ class NodeConfigTest {
     assertThat(isFlightRecorderEnabled(FLIGHT_RECORDER + " = on")).isTrue();
   }
 
+  @Test
+  void arteryHasNoShutdownHookIfApplicationStopsTheNode() {
+    assertThat(config("").system().getBoolean(HOOKS)).isTrue();
+    assertThat(config(NO_DRAIN_HOOK).system().getBoolean(HOOKS)).isFalse();
+  }
+
+  @Test
+  void shutdownHookOfArteryIsReportedIfItWouldPrecedeTheDrain() {
+    NodeConfig risky = config(NO_DRAIN_HOOK + ", " + HOOKS + " = on");
+    assertThat(risky.system().getBoolean(HOOKS)).isTrue();
+    assertThat(risky.warnings().toString()).contains(HOOKS, "crash");
+    assertThat(config(HOOKS + " = on").warnings().toString()).doesNotContain(HOOKS);
+    assertThat(config(NO_DRAIN_HOOK + ", " + HOOKS + " = off").warnings().toString())
+        .doesNotContain(HOOKS);
+  }
+
   private static boolean isFlightRecorderEnabled(String settings) {
+    return config(settings).system().getBoolean(FLIGHT_RECORDER);
+  }
+
+  private static NodeConfig config(String settings) {
     ApplicationConfig application = new ApplicationConfig();
     application.add(ConfigFactory.parseString(settings));
     NodePlan plan =
@@ -31,6 +54,6 @@ class NodeConfigTest {
             List.of(),
             Map.of(),
             null);
-    return new NodeConfig(plan).system().getBoolean(FLIGHT_RECORDER);
+    return new NodeConfig(plan);
   }
 }

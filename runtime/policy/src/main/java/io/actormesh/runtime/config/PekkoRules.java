@@ -161,6 +161,14 @@ final class PekkoRules {
     honored(DEFAULT, SHUTDOWN, "phases.service-requests-done.timeout");
     honored(DEFAULT, SHUTDOWN, "phases.cluster-exiting.timeout");
     replaced(FIXED, SHUTDOWN + "phases.before-service-unbind.timeout", "actormesh.drain.patience");
+    String hooks = "pekko.jvm-shutdown-hooks";
+    add(
+        RISKY,
+        hooks,
+        "While run-by-jvm-shutdown-hook is off, SIGTERM closes the cluster transport before the"
+            + " drain, and the other nodes see a crash. Remove the setting",
+        system ->
+            system.getBoolean(hooks) && !system.getBoolean(SHUTDOWN + "run-by-jvm-shutdown-hook"));
   }
 
   private void discovery() {
