@@ -7,6 +7,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -107,7 +108,7 @@ class ComingFromPekkoTest {
   @Test
   void guideQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/coming-from-pekko.md"));
-    Path folder = Path.of("src/test/java/io/actormesh/state");
+    Path folder = ModuleFiles.path("src/test/java/io/actormesh/state");
     String sources =
         Files.readString(folder.resolve("Book.java"))
             + Files.readString(folder.resolve("ComingFromPekkoTest.java"));

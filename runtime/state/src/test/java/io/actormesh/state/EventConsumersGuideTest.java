@@ -9,6 +9,7 @@ import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.RecordedSpans;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
@@ -98,7 +99,8 @@ class EventConsumersGuideTest {
   void pageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/event-consumers.md"));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/state/EventConsumersGuideTest.java"));
+        Files.readString(
+            ModuleFiles.path("src/test/java/io/actormesh/state/EventConsumersGuideTest.java"));
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
         .map(block -> block.group(1).replaceAll("\\s", ""))

@@ -10,6 +10,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -126,7 +127,8 @@ class IdempotencyKeysPageTest {
   void pageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/idempotency-keys.md"));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/state/IdempotencyKeysPageTest.java"));
+        Files.readString(
+            ModuleFiles.path("src/test/java/io/actormesh/state/IdempotencyKeysPageTest.java"));
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
         .hasSize(4)

@@ -14,6 +14,7 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.state.Booking.Changed;
 import io.actormesh.state.Booking.Place;
 import io.actormesh.state.Booking.Stage;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -69,7 +70,8 @@ class SagaGuideTest {
   void pageShowsTheTestedCode() throws Exception {
     StringBuilder source = new StringBuilder();
     for (String name : List.of("Booking", "BookingSaga", "SagaGuideTest")) {
-      source.append(Files.readString(Path.of("src/test/java/io/actormesh/state", name + ".java")));
+      source.append(
+          Files.readString(ModuleFiles.path("src/test/java/io/actormesh/state", name + ".java")));
     }
     String page = Files.readString(Path.of("../../docs/how-to/sagas.md"));
 

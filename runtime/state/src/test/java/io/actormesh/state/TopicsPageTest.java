@@ -8,6 +8,7 @@ import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -83,7 +84,7 @@ class TopicsPageTest {
   @Test
   void everyJavaExampleIsInThisFile() throws Exception {
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/state/TopicsPageTest.java"))
+        Files.readString(ModuleFiles.path("src/test/java/io/actormesh/state/TopicsPageTest.java"))
             .replaceAll("\\s", "");
     String page = Files.readString(Path.of("../../docs/how-to/topics.md"));
 

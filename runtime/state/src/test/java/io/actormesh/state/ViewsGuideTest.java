@@ -15,6 +15,7 @@ import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.runtime.view.ViewPage;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -208,7 +209,7 @@ class ViewsGuideTest {
   @Test
   void guideQuotesThisClass() throws IOException {
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/state/ViewsGuideTest.java"));
+        Files.readString(ModuleFiles.path("src/test/java/io/actormesh/state/ViewsGuideTest.java"));
     String page = Files.readString(Path.of("../../docs/how-to/views.md"));
 
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results())

@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ class HowToPageTest {
   void testingPageQuotesGreeterTest() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/test-a-service.md"));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/testkit/GreeterTest.java"));
+        Files.readString(ModuleFiles.path("src/test/java/io/actormesh/testkit/GreeterTest.java"));
 
     assertThat(page).contains("```java\n" + source.substring(source.indexOf("@MeshTest")) + "```");
   }
@@ -77,7 +78,8 @@ class HowToPageTest {
     StringBuilder sources = new StringBuilder();
     for (String name : classes) {
       sources.append(
-          Files.readString(Path.of("src/test/java/io/actormesh/testkit/" + name + ".java")));
+          Files.readString(
+              ModuleFiles.path("src/test/java/io/actormesh/testkit/" + name + ".java")));
     }
     return block -> assertThat(sources).contains(block);
   }

@@ -17,6 +17,7 @@ import io.actormesh.runtime.external.http.UpstreamSettings;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.test.GrpcInterop;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.test.TcpRelay;
 import io.actormesh.test.UnusedPorts;
@@ -261,7 +262,7 @@ class ProxyGrpcTest {
           { grpc-service = grpc.testing.UnimplementedService, service = interop }
         ]
         """;
-    Path serverLog = Path.of("target", "interop-server.log");
+    Path serverLog = ModuleFiles.path("target", "interop-server.log");
     Process interop = GrpcInterop.startServer(port, serverLog);
     try (MeshCluster proxy =
         MeshCluster.builder().nodes(1).config(config.formatted(port)).start()) {
@@ -272,7 +273,7 @@ class ProxyGrpcTest {
           GrpcInterop.runClient(
               proxy.node(0).httpPort().orElseThrow(),
               GrpcInterop.CASES,
-              Path.of("target", "interop-proxy.log"));
+              ModuleFiles.path("target", "interop-proxy.log"));
       assertThat(results)
           .allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
     } finally {

@@ -2,6 +2,7 @@ package io.actormesh.throttle.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.FixedLimit;
 import io.actormesh.throttle.Limiter;
@@ -13,7 +14,6 @@ import io.actormesh.throttle.adaptive.AdaptiveLimit;
 import io.actormesh.throttle.adaptive.QueueDelay;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -108,10 +108,11 @@ class ThrottleAStreamPageTest {
 
   @Test
   void allPageSnippetsAppearInThisFile() throws IOException {
-    String page = Files.readString(Path.of("../docs/how-to/throttle-a-stream.md"));
+    String page = Files.readString(ModuleFiles.path("../docs/how-to/throttle-a-stream.md"));
     String source =
         Files.readString(
-            Path.of("src/test/java/io/actormesh/throttle/stream/ThrottleAStreamPageTest.java"));
+            ModuleFiles.path(
+                "src/test/java/io/actormesh/throttle/stream/ThrottleAStreamPageTest.java"));
     List<String> blocks =
         Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
             .matcher(page)

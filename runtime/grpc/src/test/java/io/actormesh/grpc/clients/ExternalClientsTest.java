@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.jvm.JvmMesh;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @JvmMeshTest(value = OrdersNode.class, seeds = 2)
 class ExternalClientsTest {
   private static final String PROTO = "orders/v1/orders.proto";
-  private static final Path SOURCES = Path.of("src/test/resources/clients");
+  private static final Path SOURCES = ModuleFiles.path("src/test/resources/clients");
 
   private static final String EXPECTED_RESULTS =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.test.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ class ProtoFileTest {
   /** A message without a default route, because it is also a reply. */
   record Pong() implements Game {}
 
-  private static final Path GOLDEN = Path.of("src/test/resources/shop.proto");
-  private static final Path ACTUAL = Path.of("target/shop.proto");
+  private static final Path GOLDEN = ModuleFiles.path("src/test/resources/shop.proto");
+  private static final Path ACTUAL = ModuleFiles.path("target/shop.proto");
 
   private final ServiceSchema<Shop> shop = ServiceSchema.of(ExposedService.of(Shop.contract()));
 

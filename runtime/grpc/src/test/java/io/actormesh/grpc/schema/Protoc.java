@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -21,7 +22,7 @@ import javax.tools.ToolProvider;
 
 /** Runs the protoc executable that the build downloads. */
 public final class Protoc {
-  private static final Path FOLDER = Path.of("target/protoc").toAbsolutePath();
+  private static final Path FOLDER = ModuleFiles.path("target/protoc").toAbsolutePath();
 
   private Protoc() {}
 

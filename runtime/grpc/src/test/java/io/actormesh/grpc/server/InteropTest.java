@@ -3,9 +3,9 @@ package io.actormesh.grpc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.GrpcInterop;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
 import io.actormesh.testkit.MeshCluster;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,9 @@ class InteropTest {
     try (MeshCluster mesh = MeshCluster.builder().nodes(1).config(config).start()) {
       Map<String, String> results =
           GrpcInterop.runClient(
-              mesh.node(0).httpPort().orElseThrow(), cases, Path.of("target", "interop.log"));
+              mesh.node(0).httpPort().orElseThrow(),
+              cases,
+              ModuleFiles.path("target", "interop.log"));
       assertThat(results)
           .allSatisfy((name, result) -> assertThat(result).as(name).isEqualTo(GrpcInterop.PASSED));
     }

@@ -23,6 +23,7 @@ import io.actormesh.runtime.ingress.Members.Rename;
 import io.actormesh.runtime.ingress.Members.Role;
 import io.actormesh.runtime.ingress.Members.Search;
 import io.actormesh.runtime.ingress.Members.Watch;
+import io.actormesh.test.ModuleFiles;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import java.io.IOException;
@@ -261,7 +262,8 @@ class JsonAnnotationsOverHttpTest {
   void pageShowsTestedExample() throws IOException {
     String page = Files.readString(Path.of("../../docs/reference/json-annotations.md"));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/runtime/ingress/Members.java"));
+        Files.readString(
+            ModuleFiles.path("src/test/java/io/actormesh/runtime/ingress/Members.java"));
 
     assertThat(source)
         .contains(

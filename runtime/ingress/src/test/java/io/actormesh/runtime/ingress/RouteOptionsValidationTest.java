@@ -15,6 +15,7 @@ import io.actormesh.runtime.ingress.Users.Refusal;
 import io.actormesh.runtime.ingress.Users.SetTags;
 import io.actormesh.runtime.ingress.Users.Touch;
 import io.actormesh.runtime.ingress.Users.Watch;
+import io.actormesh.test.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ class RouteOptionsValidationTest {
     int start = page.indexOf(".post(\"/users\"");
     String routes = page.substring(start, page.indexOf(")\n```", start));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/runtime/ingress/Users.java"));
+        Files.readString(ModuleFiles.path("src/test/java/io/actormesh/runtime/ingress/Users.java"));
     assertThat(source).containsIgnoringWhitespaces(routes);
   }
 

@@ -21,6 +21,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.RecordedSpans;
 import io.opentelemetry.api.trace.SpanKind;
 import java.net.URI;
@@ -289,7 +290,8 @@ class HttpRoutesTest {
   void manualQuotesCompiledCode() throws Exception {
     String page = Files.readString(Path.of("../../docs/how-to/pekko-http-routes.md"));
     String source =
-        Files.readString(Path.of("src/test/java/io/actormesh/runtime/node/RoutesPage.java"));
+        Files.readString(
+            ModuleFiles.path("src/test/java/io/actormesh/runtime/node/RoutesPage.java"));
 
     assertThat(Pattern.compile("```java\n(.*?);?\n```", Pattern.DOTALL).matcher(page).results())
         .hasSize(5)

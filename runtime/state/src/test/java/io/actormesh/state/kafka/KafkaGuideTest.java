@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.test.ModuleFiles;
 import io.actormesh.testkit.EachNode;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshTest;
@@ -116,7 +117,8 @@ class KafkaGuideTest {
     StringBuilder sources = new StringBuilder();
     for (String name : List.of("Accounts", "ForwarderSetup", "KafkaForwarder", "KafkaReader")) {
       sources.append(
-          Files.readString(Path.of("src/test/java/io/actormesh/state/kafka", name + ".java")));
+          Files.readString(
+              ModuleFiles.path("src/test/java/io/actormesh/state/kafka", name + ".java")));
     }
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())

@@ -2,6 +2,7 @@ package io.actormesh.samples.greeter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class ReadmeTest {
   private static final Path README = Path.of("..", "..", "README.md");
   private static final Path PACKAGE = Path.of("java", "io", "actormesh", "samples", "greeter");
-  private static final Path MAIN = Path.of("src", "main").resolve(PACKAGE);
-  private static final Path TEST = Path.of("src", "test").resolve(PACKAGE);
+  private static final Path MAIN = ModuleFiles.path("src", "main").resolve(PACKAGE);
+  private static final Path TEST = ModuleFiles.path("src", "test").resolve(PACKAGE);
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
 
   @Test

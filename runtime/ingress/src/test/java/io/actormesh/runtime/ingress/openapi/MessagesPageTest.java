@@ -13,6 +13,7 @@ import io.actormesh.runtime.contract.CarriedTypes;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.test.ModuleFiles;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +135,7 @@ class MessagesPageTest {
   void examplesMatchSourceAndRoundTrip() throws IOException {
     String source =
         Files.readString(
-            Path.of("src/test/java/io/actormesh/runtime/ingress/openapi/Checkout.java"));
+            ModuleFiles.path("src/test/java/io/actormesh/runtime/ingress/openapi/Checkout.java"));
     assertThat(blocks("java")).isNotEmpty().allSatisfy(code -> assertThat(source).contains(code));
 
     Operation<Checkout> pay =
