@@ -87,6 +87,16 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <xlint>-Xlint:all,-processing,-serial,-classfile</xlint>
+    <!-- The options of every test JVM. C2 compilation and heap resizing cost more than they save in a test run. Netty
+         tracks every buffer for leaks. acquireAndReleaseOnly reduces the test time by about 10%; remove it to see where
+         a leaked buffer was accessed. A node sets allowRestrictedHeaders at startup, which is too late if an earlier
+         test has used the HTTP client. -->
+    <test.jvm.options>-ea -Xmx1g -Xms512m -Xmn300m -XX:MetaspaceSize=200m -XX:ReservedCodeCacheSize=200m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true -Dio.netty.tryReflectionSetAccessible=true -Djdk.httpclient.allowRestrictedHeaders=host --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</test.jvm.options>
+    <!-- Additional options that the tests of one module need. -->
+    <test.jvm.module/>
+    <!-- ./test runs the modules that have the same value in the same JVMs, with all their class paths. The optional
+         modules register service providers that change every node, so they use "optional" and the others "core". -->
+    <test.jvm.shared/>
     <!-- Additional arguments for the test JVM. The newer-jdk profile sets this property. -->
     <test.jvm.extra/>
     <test.excludedGroups>soak</test.excludedGroups>
@@ -626,10 +636,7 @@
           <redirectTestOutputToFile>${test.output.redirect}</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${test.excludedGroups}</excludedGroups>
-          <!-- Test JVMs run for only a minute or two, so C2 compilation and heap resizing cost more than they save.
-               Netty tracks every buffer for leaks. acquireAndReleaseOnly reduces the test time by about 10%; remove
-               it to see where a leaked buffer was accessed. -->
-          <argLine>-Xmx1g -Xms512m -Xmn300m -XX:MetaspaceSize=200m -XX:ReservedCodeCacheSize=200m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true -Dio.netty.tryReflectionSetAccessible=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${test.jvm.extra}</argLine>
+          <argLine>${test.jvm.options} ${test.jvm.module} ${test.jvm.extra} -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</argLine>
         </configuration>
       </plugin>
     </plugins>
@@ -645,7 +652,7 @@
         </property>
       </activation>
       <modules>
-        <!-- The slowest module is listed first so that the other modules can build in parallel with it. -->
+        <module>tests/runner</module>
         <module>tests/multi-jvm</module>
         <module>tests/in-process</module>
         <module>tests/api</module>
@@ -856,6 +863,73 @@
                 <arg>-Werror</arg>
               </compilerArgs>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Builds for ./test: instead of running the tests, each module describes them to the runner in tests/runner. -->
+    <profile>
+      <id>runner</id>
+      <properties>
+        <test.description>${maven.multiModuleProjectDirectory}/target/test-modules/${project.artifactId}</test.description>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <outputFile>${test.description}/dependencies.txt</outputFile>
+                  <outputEncoding>UTF-8</outputEncoding>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-module</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${test.description}</outputDirectory>
+                  <propertiesEncoding>UTF-8</propertiesEncoding>
+                  <useDefaultDelimiters>true</useDefaultDelimiters>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/build-config</directory>
+                      <filtering>true</filtering>
+                      <includes>
+                        <include>test-module.properties</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

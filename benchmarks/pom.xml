@@ -19,6 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <vertx.version>5.0.7</vertx.version>
     <armeria.version>1.40.0</armeria.version>
+    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <automatic.module.name>io.actormesh.membership</automatic.module.name>
     <!-- Downstream modules wait for this module, so nothing else runs concurrently with its tests. -->
     <test.forks>3</test.forks>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <automatic.module.name>io.actormesh.router</automatic.module.name>
     <!-- Downstream modules wait for this module, so its tests can use both cores in every suite. -->
     <test.forks>2</test.forks>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <automatic.module.name>io.actormesh.runtime.egress</automatic.module.name>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

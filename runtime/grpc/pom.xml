@@ -16,6 +16,7 @@
 
   <properties>
     <automatic.module.name>io.actormesh.grpc</automatic.module.name>
+    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>

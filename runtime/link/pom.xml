@@ -16,6 +16,7 @@
   <properties>
     <automatic.module.name>io.actormesh.runtime.link</automatic.module.name>
     <test.forks>3</test.forks>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <automatic.module.name>io.actormesh.runtime.node</automatic.module.name>
     <!-- Downstream modules wait for this module, so nothing else runs concurrently with its tests. -->
     <test.forks>3</test.forks>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

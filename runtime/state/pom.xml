@@ -15,6 +15,8 @@
 
   <properties>
     <automatic.module.name>io.actormesh.state</automatic.module.name>
+    <test.jvm.module>"-Djvm-mesh.class-archive=${project.build.directory}/class-archive"</test.jvm.module>
+    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>
@@ -102,18 +104,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <jvm-mesh.class-archive>${project.build.directory}/class-archive</jvm-mesh.class-archive>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

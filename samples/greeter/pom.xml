@@ -14,6 +14,7 @@
 
   <properties>
     <main.class>io.actormesh.samples.greeter.GreeterApp</main.class>
+    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -17,6 +17,9 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
+    <!-- Each test starts a Maven build and a node. -->
+    <test.forks>1</test.forks>
+    <test.jvm.module>"-Dmaven.home=${maven.home}" "-Dmaven.repo=${settings.localRepository}"</test.jvm.module>
   </properties>
 
   <dependencies>
@@ -65,21 +68,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The tests share a local Maven repository, and each test starts a Maven build and a node. -->
-          <forkCount>1</forkCount>
-          <systemPropertyVariables>
-            <maven.home>${maven.home}</maven.home>
-            <maven.repo>${settings.localRepository}</maven.repo>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

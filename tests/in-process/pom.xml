@@ -16,6 +16,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -18,6 +18,10 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <test.class-archive>${project.build.directory}/class-archive</test.class-archive>
+    <!-- Each test class starts up to nine JVMs, and some tests are sensitive to timing. -->
+    <test.forks>1</test.forks>
+    <!-- The timeout allows for the first class that starts a JVM, which also creates the CDS archive. -->
+    <test.jvm.module>-Djunit.jupiter.execution.timeout.default=3m "-Djvm-mesh.class-archive=${test.class-archive}"</test.jvm.module>
   </properties>
 
   <dependencies>
@@ -99,22 +103,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Each test class starts up to nine JVMs, and some tests are sensitive to timing. -->
-          <forkCount>1</forkCount>
-          <systemPropertyVariables>
-            <!-- A node sets this property at startup, which is too late if the test JVM has already used the HTTP
-                 client. -->
-            <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
-            <!-- Allows extra time for the first test class that starts a JVM, which also creates the CDS archive. -->
-            <junit.jupiter.execution.timeout.default>3 m</junit.jupiter.execution.timeout.default>
-            <jvm-mesh.class-archive>${test.class-archive}</jvm-mesh.class-archive>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -16,6 +16,7 @@
   <properties>
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <!-- The main classes of this module use the test libraries, so these have compile scope. -->

@@ -19,6 +19,7 @@
     <main.class>io.actormesh.meshctl.Meshctl</main.class>
     <!-- A command-line tool may read the system clock, block and print to the console. -->
     <forbiddenapis.skip>true</forbiddenapis.skip>
+    <test.jvm.shared>core</test.jvm.shared>
   </properties>
 
   <!-- meshctl has few dependencies and does not depend on the runtime, so that it starts quickly and works with

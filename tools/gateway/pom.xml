@@ -19,6 +19,7 @@
     <main.class>io.actormesh.gateway.Gateway</main.class>
     <!-- A main class may print to the console. -->
     <forbiddenapis.skip>true</forbiddenapis.skip>
+    <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
   <dependencies>

@@ -23,6 +23,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceRule;
+import io.actormesh.test.ModuleJvm;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @AnalyzeClasses(packages = "io.actormesh", importOptions = DoNotIncludeTests.class)
 @ArchTag("extended")
+@ModuleJvm
 class ArchitectureTest {
   private static final String MEMBERSHIP = "io.actormesh.membership..";
   private static final String ROUTER = "io.actormesh.router..";

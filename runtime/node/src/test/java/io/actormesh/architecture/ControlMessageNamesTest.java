@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.registry.ControlMessage;
+import io.actormesh.test.ModuleJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * would break a rolling update.
  */
 @Tag("extended")
+@ModuleJvm
 class ControlMessageNamesTest {
 
   private static final Path EXPECTED = Path.of("src/test/resources/control-message-names.txt");

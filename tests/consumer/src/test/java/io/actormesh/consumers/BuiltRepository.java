@@ -13,10 +13,10 @@ import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
 import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
 
 /**
- * A local Maven repository in {@code target/repository} that contains the artifacts of this build,
- * in the layout of {@code mvn install}. All other artifacts are symbolic links into the user's
- * local repository. This avoids downloading them again, and keeps the artifacts of an unfinished
- * build out of the user's repository.
+ * A local Maven repository under {@code target} that contains the artifacts of this build, in the
+ * layout of {@code mvn install}. All other artifacts are symbolic links into the user's local
+ * repository. This avoids downloading them again, and keeps the artifacts of an unfinished build
+ * out of the user's repository.
  */
 final class BuiltRepository {
 
@@ -30,7 +30,7 @@ final class BuiltRepository {
 
   private BuiltRepository() {}
 
-  /** Returns the repository's directory. Each JVM populates it on first use. */
+  /** Returns the repository's directory. Each JVM creates its own on first use. */
   static Path directory() {
     return DIRECTORY;
   }
@@ -41,8 +41,8 @@ final class BuiltRepository {
   }
 
   private static Path create() {
-    Path repository = Path.of("target", "repository").toAbsolutePath();
     try {
+      Path repository = Files.createTempDirectory(Path.of("target"), "repository").toAbsolutePath();
       linkEntries(USER_REPOSITORY, repository, "io");
       linkEntries(USER_REPOSITORY.resolve("io"), repository.resolve("io"), "actormesh");
       install(ROOT, repository);

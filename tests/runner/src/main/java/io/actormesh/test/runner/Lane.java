@@ -1,0 +1,75 @@
+package io.actormesh.test.runner;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one test class at a time, and reuses a JVM for as long as possible. If the JVM exits or
+ * hangs, its class fails and is not repeated, and the next class gets a new JVM. Not thread-safe.
+ */
+final class Lane {
+
+  private final Suite suite;
+  private final Path logs;
+  private final BiConsumer<TestClass, ClassResult> results;
+
+  private @Nullable WorkerProcess worker;
+  private Path workerLogs;
+  private int started;
+
+  /**
+   * Creates a lane without starting a JVM.
+   *
+   * @param logs the directory for the files of this lane's JVMs
+   */
+  Lane(Suite suite, Path logs, BiConsumer<TestClass, ClassResult> results) {
+    this.suite = suite;
+    this.logs = logs;
+    this.results = results;
+    this.workerLogs = logs;
+  }
+
+  /** Runs classes until the schedule has none left for this lane. */
+  void drain(Schedule schedule) throws InterruptedException {
+    Optional<TestClass> next = schedule.next(null);
+    while (next.isPresent()) {
+      TestClass test = next.get();
+      results.accept(test, run(test));
+      next = schedule.next(test.jvm());
+      if (next.filter(following -> following.jvm().equals(test.jvm())).isEmpty()) {
+        stopWorker();
+      }
+    }
+  }
+
+  private ClassResult run(TestClass test) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    try {
+      if (worker == null) {
+        workerLogs = logs.resolve(++started + "-" + test.jvm().name());
+        worker = WorkerProcess.start(test.jvm(), suite, workerLogs);
+      }
+      return worker.run(test);
+    } catch (IOException e) {
+      Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
+      String problem =
+          e instanceof SocketTimeoutException
+              ? "did not respond for " + Report.format(duration)
+              : "failed to start or exited (" + e + ")";
+      stopWorker();
+      return ClassResult.failed("The test JVM " + problem + ". See " + workerLogs, duration);
+    }
+  }
+
+  private void stopWorker() throws InterruptedException {
+    if (worker != null) {
+      worker.stop();
+      worker = null;
+    }
+  }
+}

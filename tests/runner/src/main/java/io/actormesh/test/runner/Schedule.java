@@ -1,0 +1,77 @@
+package io.actormesh.test.runner;
+
+import static java.util.Comparator.comparing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands out test classes to lanes, each of which runs one class at a time. A lane keeps its JVM
+ * while that JVM has classes left, and then switches to the JVM with the most work. Thread-safe.
+ */
+final class Schedule {
+
+  /** The time that a new JVM needs to load and compile the libraries. */
+  private static final Duration WARM_UP = Duration.ofSeconds(10);
+
+  private final List<TestClass> pending;
+  private final Durations durations;
+
+  /** The number of lanes that use each JVM, by its name. */
+  private final Map<String, Integer> lanes = new HashMap<>();
+
+  /** Creates a schedule in which the classes of each JVM start in the given order. */
+  Schedule(List<TestClass> classes, Durations durations) {
+    this.pending = new ArrayList<>(classes);
+    this.durations = durations;
+  }
+
+  static Schedule longestFirst(List<TestClass> classes, Durations durations) {
+    return new Schedule(
+        classes.stream().sorted(comparing(durations::expected).reversed()).toList(), durations);
+  }
+
+  /**
+   * Returns the next class for a lane, or empty if the lane should end.
+   *
+   * @param previous the JVM of the lane's previous class, or null for its first class
+   */
+  synchronized Optional<TestClass> next(@Nullable TestJvm previous) {
+    Optional<TestClass> next = Optional.empty();
+    if (previous != null) {
+      lanes.merge(previous.name(), -1, Integer::sum);
+      next = firstOf(previous.name());
+    }
+    next = next.or(() -> busiestJvm().flatMap(this::firstOf));
+    next.ifPresent(
+        test -> {
+          pending.remove(test);
+          lanes.merge(test.jvm().name(), 1, Integer::sum);
+        });
+    return next;
+  }
+
+  private Optional<TestClass> firstOf(String jvm) {
+    return pending.stream().filter(test -> test.jvm().name().equals(jvm)).findFirst();
+  }
+
+  /** Skips a JVM whose current lanes would finish before another process has warmed up. */
+  private Optional<String> busiestJvm() {
+    Map<String, Duration> work = new HashMap<>();
+    pending.forEach(
+        test -> work.merge(test.jvm().name(), durations.expected(test), Duration::plus));
+    return work.entrySet().stream()
+        .filter(jvm -> jvm.getValue().compareTo(WARM_UP.multipliedBy(lanesOf(jvm.getKey()))) >= 0)
+        .max(comparing(jvm -> jvm.getValue().dividedBy(lanesOf(jvm.getKey()) + 1L)))
+        .map(Map.Entry::getKey);
+  }
+
+  private int lanesOf(String jvm) {
+    return lanes.getOrDefault(jvm, 0);
+  }
+}

@@ -1,0 +1,121 @@
+package io.actormesh.test.runner;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * The main class, which {@code ./test} starts in the repository's root after the build. One lane
+ * runs the multi-JVM queue while the others run the light tests.
+ */
+public final class SuiteRunner {
+
+  /** The directory of this run. It is two levels below the root, like most modules. */
+  private static final Path RUN = Path.of("target", "test-run").toAbsolutePath();
+
+  private static final Path MODULES = Path.of("target", "test-modules");
+  private static final Path DURATIONS = Path.of("build-config", "test-durations.txt");
+
+  /** The number of lanes, which exceeds the number of cores because many tests mostly wait. */
+  private static final int LANES =
+      Integer.getInteger("lanes", Math.min(8, Runtime.getRuntime().availableProcessors() + 2));
+
+  private final Suite suite;
+  private final Durations durations;
+  private final List<TestClass> classes;
+  private final Report report;
+  private final long startNanos;
+
+  private SuiteRunner(Suite suite, Duration earlierPhases) throws IOException {
+    this.suite = suite;
+    this.startNanos = System.nanoTime();
+    this.durations = Durations.parse(Files.readAllLines(DURATIONS));
+    this.classes = TestDiscovery.find(TestModule.readAll(MODULES), suite.excludedTags(), RUN);
+    this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
+  }
+
+  /**
+   * Runs a suite, and exits with 0 if it has passed.
+   *
+   * @param args the suite, a seed or an empty string, and then the name and the seconds of each
+   *     phase that has preceded the tests
+   */
+  public static void main(String[] args) throws Exception {
+    OptionalLong seed =
+        args[1].isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(args[1]));
+    Map<String, Duration> phases = new LinkedHashMap<>();
+    for (int index = 2; index < args.length; index += 2) {
+      phases.put(args[index], Duration.ofSeconds(Long.parseLong(args[index + 1])));
+    }
+    Duration earlier = phases.values().stream().reduce(Duration.ZERO, Duration::plus);
+    SuiteRunner runner = new SuiteRunner(Suite.named(args[0], seed), earlier);
+    phases.forEach(runner.report::addPhase);
+    System.exit(runner.run() ? 0 : 1);
+  }
+
+  private boolean run() throws IOException, InterruptedException, ExecutionException {
+    // Some tests write to the directory target of their working directory.
+    Files.createDirectories(RUN.resolve("target"));
+    Schedule queue = schedule(true);
+    Schedule light = schedule(false);
+    List<Callable<Duration>> lanes = new ArrayList<>();
+    lanes.add(
+        () -> {
+          Lane lane = lane(0);
+          lane.drain(queue);
+          Duration queueTime = elapsed();
+          lane.drain(light);
+          return queueTime;
+        });
+    for (int number = 1; number < LANES; number++) {
+      Lane lane = lane(number);
+      lanes.add(
+          () -> {
+            lane.drain(light);
+            return elapsed();
+          });
+    }
+    ExecutorService threads = Executors.newCachedThreadPool();
+    List<Duration> ends = new ArrayList<>();
+    for (Future<Duration> end : threads.invokeAll(lanes)) {
+      ends.add(end.get());
+    }
+    report.addPhase("Tests", elapsed());
+    report.addPhase("  The multi-JVM queue", ends.get(0));
+    report.addPhase("  The light tests beside it", Collections.max(ends.subList(1, ends.size())));
+    Files.write(RUN.resolve(DURATIONS.getFileName()), Durations.format(report.results()));
+    report.printSummary(suite.budget());
+    return report.passed();
+  }
+
+  private Lane lane(int number) {
+    return new Lane(suite, RUN.resolve("lane-" + number), report::add);
+  }
+
+  private Schedule schedule(boolean queued) {
+    List<TestClass> selected = new ArrayList<>(classes);
+    selected.removeIf(test -> test.queued() != queued);
+    if (suite.seed().isEmpty()) {
+      return Schedule.longestFirst(selected, durations);
+    }
+    Collections.shuffle(selected, new Random(suite.seed().getAsLong()));
+    return new Schedule(selected, durations);
+  }
+
+  private Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+}

@@ -1,0 +1,107 @@
+package io.actormesh.test.runner;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Finds the test classes of the modules, and assigns a JVM to each of them. */
+final class TestDiscovery {
+
+  /** The tag of {@code @StartsJvms}. */
+  private static final String STARTS_JVMS = "starts-jvms";
+
+  /** The tag of {@code @ModuleJvm}. */
+  private static final String MODULE_JVM = "module-jvm";
+
+  /** The file names that Surefire includes by default. */
+  private static final Pattern TEST_FILE =
+      Pattern.compile("(Test[^$]*|[^$]*(Test|Tests|TestCase))\\.class");
+
+  private TestDiscovery() {}
+
+  /**
+   * Returns the classes that do not have an excluded tag. The test JVM applies the tags of methods.
+   *
+   * @param sharedDirectory the working directory of the JVMs that several modules share
+   */
+  static List<TestClass> find(
+      List<TestModule> modules, Set<String> excludedTags, Path sharedDirectory) throws IOException {
+    Map<String, TestJvm> shared = new HashMap<>();
+    modules.stream()
+        .filter(module -> !module.sharedJvm().isEmpty())
+        .collect(groupingBy(TestModule::sharedJvm))
+        .forEach((name, group) -> shared.put(name, TestJvm.shared(name, sharedDirectory, group)));
+
+    List<TestClass> classes = new ArrayList<>();
+    for (TestModule module : modules) {
+      TestJvm own = TestJvm.of(module);
+      TestJvm usual = shared.getOrDefault(module.sharedJvm(), own);
+      try (URLClassLoader loader = loaderOf(module)) {
+        for (String name : classNames(module.testClasses())) {
+          Class<?> type = load(name, loader);
+          Set<String> tags = tagsOf(type);
+          if (!Modifier.isAbstract(type.getModifiers())
+              && Collections.disjoint(tags, excludedTags)) {
+            boolean queued = tags.contains(STARTS_JVMS);
+            TestJvm jvm = queued || tags.contains(MODULE_JVM) ? own : usual;
+            classes.add(new TestClass(module, name, jvm, queued));
+          }
+        }
+      }
+    }
+    return classes;
+  }
+
+  private static List<String> classNames(Path root) throws IOException {
+    if (!Files.isDirectory(root)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(root)) {
+      return files
+          .filter(file -> TEST_FILE.matcher(file.getFileName().toString()).matches())
+          .map(file -> root.relativize(file).toString().replace(File.separatorChar, '.'))
+          .map(name -> name.substring(0, name.length() - ".class".length()))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static URLClassLoader loaderOf(TestModule module) throws IOException {
+    List<URL> urls = new ArrayList<>();
+    for (String entry : module.classPath()) {
+      urls.add(Path.of(entry).toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), Tag.class.getClassLoader());
+  }
+
+  private static Class<?> load(String name, ClassLoader loader) {
+    try {
+      return Class.forName(name, false, loader);
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException("Failed to load the test class " + name, e);
+    }
+  }
+
+  private static Set<String> tagsOf(Class<?> type) {
+    return AnnotationSupport.findRepeatableAnnotations(type, Tag.class).stream()
+        .map(Tag::value)
+        .collect(toSet());
+  }
+}
