@@ -1,0 +1,68 @@
+package io.actormesh.runtime.time;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContext;
+
+/**
+ * The timers of {@link Timers#of}. Scheduled tasks use Pekko's scheduler, so that periodic work
+ * ends with the node. Timeouts do not, because a future must complete even if its node has stopped.
+ */
+final class ActorSystemTimers implements Timers {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ActorSystemTimers.class);
+
+  private final Scheduler scheduler;
+  private final ExecutionContext dispatcher;
+
+  ActorSystemTimers(ActorSystem<?> system) {
+    this.scheduler = system.scheduler();
+    this.dispatcher =
+        system
+            .dispatchers()
+            .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+  }
+
+  @Override
+  public long nowNanos() {
+    return SystemTimers.INSTANCE.nowNanos();
+  }
+
+  @Override
+  public Timer schedule(Duration delay, Runnable task) {
+    try {
+      Cancellable scheduled = scheduler.scheduleOnce(delay, task, dispatcher);
+      return scheduled::cancel;
+    } catch (RuntimeException e) {
+      // The scheduler has stopped because the node is terminating. The task can be dropped, because
+      // the shutdown fails all pending calls.
+      LOG.debug("Failed to schedule a task because the scheduler has stopped: {}", e.toString());
+      return () -> {};
+    }
+  }
+
+  @Override
+  public <T extends @Nullable Object> CompletableFuture<T> orTimeout(
+      CompletableFuture<T> future, Duration timeout) {
+    return SystemTimers.INSTANCE.orTimeout(future, timeout);
+  }
+
+  @Override
+  public <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+      CompletableFuture<T> future, @Nullable T value, Duration timeout) {
+    return SystemTimers.INSTANCE.completeOnTimeout(future, value, timeout);
+  }
+
+  @Override
+  public Executor delayedExecutor(Duration delay, Executor executor) {
+    return SystemTimers.INSTANCE.delayedExecutor(delay, executor);
+  }
+}

@@ -1,0 +1,93 @@
+package io.actormesh.runtime.time;
+
+import io.actormesh.runtime.call.Ticker;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A monotonic clock, and timers that run on that clock. A component that receives its timers can be
+ * tested in virtual time. Tasks, and the stages that depend on a timeout, must be short and must
+ * not block. Implementations are thread-safe.
+ */
+public interface Timers extends Ticker {
+
+  /** A scheduled task. */
+  @FunctionalInterface
+  interface Timer {
+    /** Prevents the task from starting. A task that is already running is not interrupted. */
+    void cancel();
+  }
+
+  /**
+   * Returns timers that run all tasks on one daemon thread of the JVM. They depend on no actor
+   * system and never stop.
+   */
+  static Timers system() {
+    return SystemTimers.INSTANCE;
+  }
+
+  /**
+   * Returns the timers of a node. Scheduled tasks run on Pekko's internal dispatcher, with the
+   * resolution of Pekko's scheduler, and are dropped once the actor system has terminated. Timeouts
+   * and delayed executors use {@link #system()}, so they also work during and after the termination
+   * and while all dispatchers are blocked.
+   */
+  static Timers of(ActorSystem<?> system) {
+    return new ActorSystemTimers(system);
+  }
+
+  /** Runs a task once after the delay. The task never runs within this call. */
+  Timer schedule(Duration delay, Runnable task);
+
+  /** Returns {@link #nowNanos()} in milliseconds. */
+  default long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nowNanos());
+  }
+
+  /**
+   * Runs a task repeatedly until it is canceled or throws an exception.
+   *
+   * @param delay the time from the end of one run to the start of the next
+   */
+  default Timer scheduleWithFixedDelay(Duration initialDelay, Duration delay, Runnable task) {
+    return RepeatingTimer.start(this, initialDelay, delay, task);
+  }
+
+  /**
+   * Fails the future with a {@link TimeoutException} unless it completes within the timeout, and
+   * returns the same future. Pass a copy of a future that has other users.
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> orTimeout(
+      CompletableFuture<T> future, Duration timeout) {
+    return onTimeout(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
+  }
+
+  /**
+   * Completes the future with the value unless it completes within the timeout, and returns the
+   * same future. Pass a copy of a future that has other users.
+   */
+  default <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
+      CompletableFuture<T> future, @Nullable T value, Duration timeout) {
+    return onTimeout(future, timeout, () -> future.complete(value));
+  }
+
+  /** Returns an executor that passes each task to the given executor after the delay. */
+  default Executor delayedExecutor(Duration delay, Executor executor) {
+    return task -> schedule(delay, () -> executor.execute(task));
+  }
+
+  private <T extends @Nullable Object> CompletableFuture<T> onTimeout(
+      CompletableFuture<T> future, Duration timeout, Runnable complete) {
+    if (!future.isDone()) {
+      Timer timer = schedule(timeout, complete);
+      // A pending timer would keep the future and its result in memory until the timeout.
+      var unused = future.whenComplete((result, failure) -> timer.cancel());
+    }
+    return future;
+  }
+}
