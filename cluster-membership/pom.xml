@@ -21,6 +21,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-contract</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId>
     </dependency>

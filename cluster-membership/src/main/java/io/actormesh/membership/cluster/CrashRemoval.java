@@ -2,19 +2,12 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.cluster.typed.Down;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,14 +21,14 @@ import org.slf4j.LoggerFactory;
  * still handles every failure other than a clean crash. It also remains the configured downing
  * provider, because nodes with a different provider cannot join.
  */
-final class CrashRemoval {
+public final class CrashRemoval {
 
   private static final Logger LOG = LoggerFactory.getLogger(CrashRemoval.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
   private static final Duration FIRST_CHECK_DELAY = Duration.ofMillis(100);
 
-  private final ActorSystem<?> system;
-  private final Cluster cluster;
+  private final Gossip gossip;
+  private final Timers timers;
   private final Published<MembershipView> view;
   private final CrashedMembers crashed;
   private final PauseAwareClock clock;
@@ -43,54 +36,44 @@ final class CrashRemoval {
   private boolean scheduled;
 
   private CrashRemoval(
-      ActorSystem<?> system, Published<MembershipView> view, CrashedMembers crashed) {
-    this.system = system;
-    this.cluster = Cluster.get(system);
+      Gossip gossip, Timers timers, Published<MembershipView> view, CrashedMembers crashed) {
+    this.gossip = gossip;
+    this.timers = timers;
     this.view = view;
     this.crashed = crashed;
-    this.clock = PauseAwareClock.system();
+    this.clock = PauseAwareClock.of(timers);
   }
 
   /** Starts checking the members periodically whenever one of them is unreachable. */
-  static void start(
-      ActorSystem<?> system,
+  public static void start(
+      Gossip gossip,
+      Timers timers,
       Published<MembershipView> view,
       Majority majority,
       Duration stableAfter) {
     CrashRemoval removal =
-        new CrashRemoval(system, view, new CrashedMembers(majority, stableAfter));
+        new CrashRemoval(gossip, timers, view, new CrashedMembers(majority, stableAfter));
     view.subscribe(changed -> removal.scheduleIfNeeded());
   }
 
   private synchronized void scheduleIfNeeded() {
     if (!scheduled && (crashed.hasTimers() || !view.get().unreachable().isEmpty())) {
       scheduled = true;
-      system
-          .scheduler()
-          .scheduleOnce(
-              crashed.hasTimers() ? CHECK_INTERVAL : FIRST_CHECK_DELAY,
-              this::checkMembers,
-              system
-                  .dispatchers()
-                  .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+      timers.schedule(crashed.hasTimers() ? CHECK_INTERVAL : FIRST_CHECK_DELAY, this::checkMembers);
     }
   }
 
   private synchronized void checkMembers() {
     scheduled = false;
-    CurrentClusterState state = cluster.state();
+    Gossip.State state = gossip.state();
     MembershipView members = view.get();
-    var removable = crashed.removable(members, seenByAddresses(state), clock.millis());
+    var removable = crashed.removable(members, state.seenBy(), clock.millis());
     // As in the split brain resolver, only the leader of the surviving members downs nodes.
-    if (cluster.selfMember().address().equals(state.getLeader())) {
+    if (state.leader()) {
       removable.stream().filter(downed::add).forEach(node -> remove(node, members));
     }
     downed.retainAll(removable);
     scheduleIfNeeded();
-  }
-
-  private static Set<String> seenByAddresses(CurrentClusterState state) {
-    return state.getSeenBy().stream().map(MemberConverter::hostPort).collect(Collectors.toSet());
   }
 
   private void remove(NodeId node, MembershipView members) {
@@ -100,11 +83,6 @@ final class CrashRemoval {
         node,
         members.members().size() - members.unreachable().size(),
         members.members().size());
-    cluster.manager().tell(new Down(address(node)));
-  }
-
-  private Address address(NodeId node) {
-    return HostPort.parse("member address", node.address())
-        .addressLike(cluster.selfMember().address());
+    gossip.down(node);
   }
 }

@@ -17,12 +17,14 @@ import io.actormesh.membership.formation.DuplicateMeshDetector;
 import io.actormesh.membership.formation.Joiner;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
+import io.actormesh.membership.lease.ClusterPeers;
 import io.actormesh.membership.lease.EarlyRemoval;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.membership.registry.ReplicatedRegistry;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -120,8 +122,10 @@ public final class Membership {
     Config config = system.settings().config();
     Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
     Majority majority = Majority.of(resolver);
-    EarlyRemoval earlyRemoval =
-        new EarlyRemoval(system, view::get, majority, PauseAwareClock::monotonicMillis);
+    Timers timers = Timers.of(system);
+    ClusterPeers peers = new ClusterPeers(system, id);
+    EarlyRemoval earlyRemoval = new EarlyRemoval(peers, timers, view::get, majority);
+    peers.startVoter(earlyRemoval);
     CompatibilityExchange.startResponder(system, self.name(), earlyRemoval::confirm);
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
@@ -140,7 +144,7 @@ public final class Membership {
     view.subscribe(lostConnectionLog);
     view.subscribe(meshKeeper::onChange);
     registry.subscribe(meshKeeper::onChange);
-    CrashRemoval.start(system, view, majority, stableAfter);
+    CrashRemoval.start(new ClusterGossip(Cluster.get(system)), timers, view, majority, stableAfter);
     DuplicateMeshDetector duplicateMeshDetector =
         DuplicateMeshDetector.start(system, view::get, settings.formation());
     LeaseTerms terms = LeaseTerms.of(pause, stableAfter);
@@ -156,13 +160,13 @@ public final class Membership {
             && marginMillis >= pause.plus(resolverStableAfter).toMillis();
     MajorityLease lease =
         new MajorityLease(
-            system,
+            peers,
+            timers,
             view::get,
             majority,
             terms,
             promises,
-            PauseAwareClock::monotonicMillis,
-            PauseAwareClock.system()::millis);
+            PauseAwareClock.of(timers)::millis);
     return new Membership(
         system,
         settings,

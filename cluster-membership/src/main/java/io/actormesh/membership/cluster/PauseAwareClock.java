@@ -1,9 +1,9 @@
 package io.actormesh.membership.cluster;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import org.apache.pekko.remote.FailureDetector;
 
 /**
  * A monotonic clock that excludes pauses of this process, such as GC pauses or a suspended machine.
@@ -42,9 +42,9 @@ public final class PauseAwareClock {
     this.last = new AtomicReference<>(new Reading(ticker.getAsLong(), 0));
   }
 
-  /** Creates a clock that is based on the system's monotonic clock. */
-  public static PauseAwareClock system() {
-    return new PauseAwareClock(PauseAwareClock::monotonicMillis);
+  /** Creates a clock that is based on the clock of the timers. */
+  public static PauseAwareClock of(Timers timers) {
+    return new PauseAwareClock(timers::nowMillis);
   }
 
   /**
@@ -52,7 +52,7 @@ public final class PauseAwareClock {
    * paused.
    */
   public static long monotonicMillis() {
-    return (Long) FailureDetector.defaultClock().apply();
+    return Timers.system().nowMillis();
   }
 
   /** Returns the milliseconds elapsed since this clock was created, excluding pauses. */

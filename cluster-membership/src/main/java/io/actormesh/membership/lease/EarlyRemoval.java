@@ -4,27 +4,16 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.lease.RemovalVotes.Request;
 import io.actormesh.membership.lease.RemovalVotes.Vote;
 import io.actormesh.membership.quorum.Majority;
-import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.remote.UniqueAddress;
-import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * Removes a lease holder whose process has died, without waiting for the failure detector.
@@ -43,33 +32,19 @@ public final class EarlyRemoval {
   private static final Duration VOTE_TIMEOUT = Duration.ofSeconds(3);
   private static final long RETRY_MILLIS = 250;
 
-  private final ActorSystem<?> system;
+  private final LeasePeers peers;
+  private final Timers timers;
   private final Supplier<MembershipView> view;
   private final Majority majority;
-  private final LongSupplier clock;
   private final Grants grants = new Grants();
-  private final ExecutionContextExecutor executor;
-  private final Executor blocking;
-  private final PeerActors<Request> peers;
   private long timerAt = Confirmations.FOREVER;
 
-  /**
-   * Starts the actor that votes. Create one instance per actor system.
-   *
-   * @param clock the system's monotonic clock, in milliseconds
-   */
   public EarlyRemoval(
-      ActorSystem<?> system, Supplier<MembershipView> view, Majority majority, LongSupplier clock) {
-    this.system = system;
+      LeasePeers peers, Timers timers, Supplier<MembershipView> view, Majority majority) {
+    this.peers = peers;
+    this.timers = timers;
     this.view = view;
     this.majority = majority;
-    this.clock = clock;
-    this.executor =
-        system
-            .dispatchers()
-            .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
-    this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-    this.peers = PeerActors.serve(system, "actormesh-removal-votes", this::vote);
   }
 
   /**
@@ -84,28 +59,33 @@ public final class EarlyRemoval {
                 .member(member)
                 .filter(known -> known.reachable() && known.status() != MemberStatus.DOWN)
                 .isPresent()
-            && grants.confirm(member, holdMillis, witness, clock.getAsLong());
+            && grants.confirm(member, holdMillis, witness, timers.nowMillis());
     scheduleCheck();
     return confirmed;
   }
 
-  private void vote(Request request) {
-    NodeId member = request.member();
+  /**
+   * Returns this node's vote on the removal of a member.
+   *
+   * @param revoke true to revoke the member and agree if its last promise has expired, or false to
+   *     agree if the member appears dead
+   */
+  public CompletionStage<Vote> vote(NodeId member, boolean revoke) {
     CompletionStage<Boolean> agrees;
     if (view.get().member(member).isEmpty()) {
       agrees = CompletableFuture.completedFuture(false);
-    } else if (request.revoke()) {
-      agrees = CompletableFuture.completedFuture(grants.revoke(member, clock.getAsLong()));
+    } else if (revoke) {
+      agrees = CompletableFuture.completedFuture(grants.revoke(member, timers.nowMillis()));
       scheduleCheck();
     } else {
       agrees = appearsDead(member);
     }
-    var unused = agrees.thenAccept(yes -> request.replyTo().tell(new Vote(view.get().self(), yes)));
+    return agrees.thenApply(yes -> new Vote(view.get().self(), yes));
   }
 
   private CompletionStage<Boolean> appearsDead(NodeId member) {
-    return grants.hasExpired(member, clock.getAsLong())
-        ? CompletableFuture.supplyAsync(() -> PortProbe.isRefused(member.address()), blocking)
+    return grants.hasExpired(member, timers.nowMillis())
+        ? peers.isPortRefused(member)
         : CompletableFuture.completedFuture(false);
   }
 
@@ -113,8 +93,8 @@ public final class EarlyRemoval {
     long next = grants.nextCheckAt();
     if (next < timerAt) {
       timerAt = next;
-      Duration delay = Duration.ofMillis(Math.max(1, next - clock.getAsLong()));
-      system.scheduler().scheduleOnce(delay, this::checkDue, executor);
+      Duration delay = Duration.ofMillis(Math.max(1, next - timers.nowMillis()));
+      timers.schedule(delay, this::checkDue);
     }
   }
 
@@ -122,7 +102,7 @@ public final class EarlyRemoval {
     synchronized (this) {
       timerAt = Confirmations.FOREVER;
     }
-    grants.takeDue(view.get(), clock.getAsLong()).forEach(this::check);
+    grants.takeDue(view.get(), timers.nowMillis()).forEach(this::check);
     scheduleCheck();
   }
 
@@ -184,7 +164,7 @@ public final class EarlyRemoval {
   }
 
   private void checkAgain(NodeId member, long delayMillis) {
-    grants.checkAgain(member, clock.getAsLong() + delayMillis);
+    grants.checkAgain(member, timers.nowMillis() + delayMillis);
     scheduleCheck();
   }
 
@@ -192,10 +172,7 @@ public final class EarlyRemoval {
   private CompletionStage<Boolean> poll(List<NodeId> voters, NodeId member, boolean revoke) {
     CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
     for (NodeId voter : voters) {
-      CompletionStage<Vote> reply =
-          peers
-              .at(voter.address())
-              .ask(replyTo -> new Request(member, revoke, replyTo), VOTE_TIMEOUT);
+      CompletionStage<Vote> reply = peers.requestVote(voter, member, revoke, VOTE_TIMEOUT);
       all = all.thenCombine(reply, (others, vote) -> others && vote.equals(new Vote(voter, true)));
     }
     return all;
@@ -225,14 +202,6 @@ public final class EarlyRemoval {
     LOG.warn(
         "Removing node {}: its lease has expired, and its port refuses connections from all nodes",
         member);
-    Cluster cluster = Cluster.get(system.classicSystem());
-    Address address =
-        HostPort.parse("member address", member.address()).addressLike(cluster.selfAddress());
-    cluster.down(address);
-    // Pekko removes a downed member only once it is unreachable. This event marks it as such.
-    system
-        .classicSystem()
-        .eventStream()
-        .publish(new QuarantinedEvent(new UniqueAddress(address, member.incarnation())));
+    peers.down(member);
   }
 }

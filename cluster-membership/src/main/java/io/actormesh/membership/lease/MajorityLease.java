@@ -3,11 +3,10 @@ package io.actormesh.membership.lease;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.Subscription;
-import io.actormesh.membership.formation.CompatibilityExchange;
-import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.lease.LeaseTerms.Promise;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,10 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * A lease granted by a majority of the members, for work that only one node may do, such as running
@@ -49,15 +44,14 @@ public final class MajorityLease {
 
   private static final int CHECKS_PER_GRACE_PERIOD = 4;
 
-  private final ActorSystem<?> system;
+  private final LeasePeers peers;
+  private final Timers timers;
   private final Supplier<MembershipView> view;
   private final boolean countBased;
   private final LeaseTerms terms;
   private final Confirmations confirmations;
   private final LeaseState state;
   private final Renewals renewals;
-  private final CompatibilityExchange exchange;
-  private final LongSupplier clock;
   private final LongSupplier unpausedClock;
   private final AtomicBoolean started = new AtomicBoolean();
   private final Published<Change> status =
@@ -69,28 +63,26 @@ public final class MajorityLease {
    * Creates a lease in the held state. Renewal starts with the first subscription.
    *
    * @param promises whether the other members may remove this node {@linkplain EarlyRemoval early}
-   * @param clock the system's monotonic clock, in milliseconds
-   * @param unpausedClock the same clock, excluding pauses of this process
+   * @param unpausedClock the clock of the timers in milliseconds, excluding pauses of this process
    */
   public MajorityLease(
-      ActorSystem<?> system,
+      LeasePeers peers,
+      Timers timers,
       Supplier<MembershipView> view,
       Majority majority,
       LeaseTerms terms,
       boolean promises,
-      LongSupplier clock,
       LongSupplier unpausedClock) {
-    this.system = system;
+    this.peers = peers;
+    this.timers = timers;
     this.view = view;
     this.countBased = majority.isCountBased();
     this.terms = terms;
-    this.clock = clock;
     this.unpausedClock = unpausedClock;
     this.confirmations = new Confirmations(majority, terms, promises);
     this.state = new LeaseState(majority, terms, confirmations, unpausedClock.getAsLong());
     this.renewals = new Renewals(majority, terms, confirmations);
-    this.exchange = new CompatibilityExchange(system);
-    this.expiresAt = clock.getAsLong();
+    this.expiresAt = timers.nowMillis();
   }
 
   /**
@@ -99,7 +91,7 @@ public final class MajorityLease {
    * has confirmed this node's membership again.
    */
   public boolean isHeld() {
-    return status.get().status() instanceof LeaseStatus.Held && clock.getAsLong() - expiresAt <= 0;
+    return status.get().status() instanceof LeaseStatus.Held && timers.nowMillis() - expiresAt <= 0;
   }
 
   /**
@@ -118,15 +110,7 @@ public final class MajorityLease {
   public Subscription subscribe(Consumer<LeaseStatus> listener) {
     if (started.compareAndSet(false, true)) {
       Duration interval = terms.gracePeriod().dividedBy(CHECKS_PER_GRACE_PERIOD);
-      system
-          .scheduler()
-          .scheduleWithFixedDelay(
-              Duration.ZERO,
-              interval,
-              this::check,
-              system
-                  .dispatchers()
-                  .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+      timers.scheduleWithFixedDelay(Duration.ZERO, interval, this::check);
     }
     return status.subscribe(change -> listener.accept(change.status()));
   }
@@ -143,7 +127,7 @@ public final class MajorityLease {
 
   private synchronized void check() {
     MembershipView members = view.get();
-    long now = clock.getAsLong();
+    long now = timers.nowMillis();
     LeaseState.Status stateStatus = state.update(members, now, unpausedClock.getAsLong());
     expiresAt = state.expiresAt(members, now);
     publish(stateStatus, now);
@@ -181,8 +165,8 @@ public final class MajorityLease {
 
   private void requestConfirmation(NodeId member, boolean witness, Promise promise, long now) {
     var unused =
-        exchange
-            .confirmsMembership(address(member), view.get().self(), promise.holdMillis(), witness)
+        peers
+            .requestConfirmation(member, promise.holdMillis(), witness)
             .thenAccept(
                 confirms -> {
                   if (confirms) {
@@ -193,14 +177,9 @@ public final class MajorityLease {
 
   private synchronized void onConfirmed(
       NodeId member, boolean witness, Promise promise, long requestedAt) {
-    long now = clock.getAsLong();
+    long now = timers.nowMillis();
     confirmations.add(member, requestedAt, promise);
     renewals.onConfirmed(member, witness, requestedAt, now);
     expiresAt = state.expiresAt(view.get(), now);
-  }
-
-  private Address address(NodeId member) {
-    return HostPort.parse("member address", member.address())
-        .addressLike(Cluster.get(system).selfMember().address());
   }
 }

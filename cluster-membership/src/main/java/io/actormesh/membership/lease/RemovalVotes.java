@@ -5,7 +5,7 @@ import io.actormesh.membership.registry.ControlMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages of {@link EarlyRemoval}. Their class names are part of the wire format. */
-final class RemovalVotes {
+public final class RemovalVotes {
 
   private RemovalVotes() {}
 
@@ -24,5 +24,5 @@ final class RemovalVotes {
    * @param agrees whether the member's promises to the voter have expired. Unless the request
    *     revokes the member, its port must also refuse connections
    */
-  record Vote(NodeId voter, boolean agrees) implements ControlMessage {}
+  public record Vote(NodeId voter, boolean agrees) implements ControlMessage {}
 }

@@ -44,6 +44,7 @@ class ArchitectureTest {
   private static final String THROTTLE = "io.actormesh.throttle..";
   private static final String THROTTLE_STREAM = "io.actormesh.throttle.stream..";
   private static final String RUNTIME = "io.actormesh.runtime..";
+  private static final String TIME = "io.actormesh.runtime.time";
   private static final String[] PEKKO = {"org.apache.pekko..", "com.typesafe.."};
 
   @ArchTest
@@ -59,6 +60,7 @@ class ArchitectureTest {
           .definedBy(MEMBERSHIP)
           .layer("throttle")
           .definedBy(THROTTLE)
+          .ignoreDependency(resideInAPackage(MEMBERSHIP), resideInAPackage(TIME))
           .whereLayer("runtime")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("router")
