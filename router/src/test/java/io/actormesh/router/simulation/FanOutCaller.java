@@ -27,12 +27,12 @@ final class FanOutCaller {
 
   static final int WIDTH = 100;
 
-  private static final long DEADLINE_NANOS = 15 * VirtualTime.SECOND;
+  private static final long DEADLINE_NANOS = 15 * SeededTime.SECOND;
 
   /** The values of {@code hedge-after} and {@code max-attempts}. A percentile of 0 means off. */
   record Policy(String name, double percentile, int maxAttempts) {}
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final List<VirtualServer> servers;
   private final Policy policy;
   private final LongSupplier replyDelayNanos;
@@ -50,7 +50,7 @@ final class FanOutCaller {
    * @param replyDelayNanos returns an additional delay for each reply, which occupies no slot
    */
   FanOutCaller(
-      VirtualTime time, List<VirtualServer> servers, Policy policy, LongSupplier replyDelayNanos) {
+      SeededTime time, List<VirtualServer> servers, Policy policy, LongSupplier replyDelayNanos) {
     this.time = time;
     this.servers = servers;
     this.policy = policy;
@@ -79,7 +79,7 @@ final class FanOutCaller {
   /** Starts open-loop requests with Poisson arrivals. */
   void start(double perSecond) {
     time.after(
-        time.exponential(VirtualTime.SECOND / perSecond),
+        time.exponential(SeededTime.SECOND / perSecond),
         () -> {
           Request request = new Request();
           for (int i = 0; i < WIDTH; i++) {

@@ -1,6 +1,6 @@
 package io.actormesh.router.simulation;
 
-import static io.actormesh.router.simulation.VirtualTime.SECOND;
+import static io.actormesh.router.simulation.SeededTime.SECOND;
 import static io.actormesh.test.report.MarkdownTable.number;
 
 import io.actormesh.router.simulation.FanOutCaller.Policy;
@@ -80,7 +80,7 @@ final class FanOutReport {
 
   /** Runs about {@code requests} requests after a warm-up of 2 seconds. */
   static FanOutCaller run(Scenario scenario, Policy policy, int requests, long seed) {
-    VirtualTime time = new VirtualTime(seed);
+    SeededTime time = new SeededTime(seed);
     List<VirtualServer> servers =
         Stream.generate(() -> new VirtualServer(time, SLOTS)).limit(SERVERS).toList();
     if (scenario == Scenario.PAUSES) {
@@ -98,7 +98,7 @@ final class FanOutReport {
     return caller;
   }
 
-  private static void pauseRepeatedly(VirtualTime time, VirtualServer server) {
+  private static void pauseRepeatedly(SeededTime time, VirtualServer server) {
     time.after(
         time.exponential(100.0 * SECOND),
         () -> {

@@ -1,7 +1,7 @@
 package io.actormesh.router.simulation;
 
-import static io.actormesh.router.simulation.VirtualTime.MILLI;
-import static io.actormesh.router.simulation.VirtualTime.SECOND;
+import static io.actormesh.router.simulation.SeededTime.MILLI;
+import static io.actormesh.router.simulation.SeededTime.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.router.balance.BalanceSettings;

@@ -20,13 +20,13 @@ public final class Latencies {
   }
 
   public double meanMillis() {
-    return Arrays.stream(nanos, 0, size).average().orElseThrow() / VirtualTime.MILLI;
+    return Arrays.stream(nanos, 0, size).average().orElseThrow() / SeededTime.MILLI;
   }
 
   /** Returns the latency at the given quantile (0 to 1), in milliseconds. */
   public double quantileMillis(double quantile) {
     long[] sorted = Arrays.copyOf(nanos, size);
     Arrays.sort(sorted);
-    return sorted[Math.min(size - 1, (int) (quantile * size))] / (double) VirtualTime.MILLI;
+    return sorted[Math.min(size - 1, (int) (quantile * size))] / (double) SeededTime.MILLI;
   }
 }

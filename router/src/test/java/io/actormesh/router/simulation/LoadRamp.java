@@ -1,7 +1,7 @@
 package io.actormesh.router.simulation;
 
-import static io.actormesh.router.simulation.VirtualTime.MILLI;
-import static io.actormesh.router.simulation.VirtualTime.SECOND;
+import static io.actormesh.router.simulation.SeededTime.MILLI;
+import static io.actormesh.router.simulation.SeededTime.SECOND;
 
 import io.actormesh.router.CallerLocality;
 import io.actormesh.router.CallerRing;
@@ -34,7 +34,7 @@ final class LoadRamp {
   /** Runs the given loads in ascending order, for 8 seconds each. */
   static List<Measurement> run(Contender contender, long seed, List<Double> loads) {
     VirtualMesh mesh = contender.newMesh(seed, Collections.nCopies(NODES, Integer.MAX_VALUE));
-    VirtualTime time = mesh.time();
+    SeededTime time = mesh.time();
     // The antagonists have their own generator, so that all balancers face the same antagonists.
     SplittableRandom antagonists = new SplittableRandom(~seed);
     for (int i = 0; i < NODES; i++) {
@@ -58,7 +58,7 @@ final class LoadRamp {
     return steps;
   }
 
-  private static void changeCapacity(VirtualTime time, SharedCpu cpu, SplittableRandom random) {
+  private static void changeCapacity(SeededTime time, SharedCpu cpu, SplittableRandom random) {
     double draw = random.nextDouble();
     cpu.setCores(
         ALLOCATED_CORES * (draw < 0.1 ? 0.9 : draw < 0.3 ? 1.1 : random.nextDouble(1.5, 2.5)));

@@ -11,7 +11,7 @@ import java.util.Optional;
  * speed, capacity, failure rate and calls of every server, including calls that are still on the
  * network. It does not know how much work a call needs.
  */
-record OraclePicker(VirtualTime time, List<VirtualServer> servers, List<Endpoint> endpoints)
+record OraclePicker(SeededTime time, List<VirtualServer> servers, List<Endpoint> endpoints)
     implements Picker {
 
   @Override

@@ -22,7 +22,7 @@ final class PrequalPicker implements Picker {
   private static final int POOL_SIZE = 16;
   private static final int PROBES_PER_CALL = 3;
   private static final int REMOVALS_PER_CALL = 1;
-  private static final long MAX_AGE_NANOS = VirtualTime.SECOND;
+  private static final long MAX_AGE_NANOS = SeededTime.SECOND;
   private static final double HOT_QUANTILE = Math.pow(2, -0.25);
   private static final int RIF_HISTORY = 128;
 
@@ -34,7 +34,7 @@ final class PrequalPicker implements Picker {
     int remainingUses;
   }
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final List<VirtualServer> servers;
   private final List<Endpoint> endpoints;
   private final double reuseBudget;
@@ -45,7 +45,7 @@ final class PrequalPicker implements Picker {
   private int hotThreshold;
   private boolean removeOldest;
 
-  PrequalPicker(VirtualTime time, List<VirtualServer> servers, List<Endpoint> endpoints) {
+  PrequalPicker(SeededTime time, List<VirtualServer> servers, List<Endpoint> endpoints) {
     this.time = time;
     this.servers = servers;
     this.endpoints = endpoints;

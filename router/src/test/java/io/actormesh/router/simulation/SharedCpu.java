@@ -29,7 +29,7 @@ final class SharedCpu {
     }
   }
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final Queue<Job> byProgress =
       new PriorityQueue<>(Comparator.comparingDouble(job -> job.finalProgress));
   private final Queue<Job> byDeadline = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class SharedCpu {
   private long updatedNanos;
   private long wakeUpNanos = Long.MAX_VALUE;
 
-  SharedCpu(VirtualTime time) {
+  SharedCpu(SeededTime time) {
     this.time = time;
   }
 

@@ -1,8 +1,8 @@
 package io.actormesh.router.simulation;
 
-import static io.actormesh.router.simulation.VirtualTime.MICRO;
-import static io.actormesh.router.simulation.VirtualTime.MILLI;
-import static io.actormesh.router.simulation.VirtualTime.SECOND;
+import static io.actormesh.router.simulation.SeededTime.MICRO;
+import static io.actormesh.router.simulation.SeededTime.MILLI;
+import static io.actormesh.router.simulation.SeededTime.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 

@@ -19,7 +19,7 @@ final class VirtualCaller {
 
   private static final int MAX_ATTEMPTS = 3;
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final List<VirtualServer> servers;
   private final ServiceBalancer balancer;
   private final Latencies latencies;
@@ -31,7 +31,7 @@ final class VirtualCaller {
   private long crossZoneAttempts;
 
   VirtualCaller(
-      VirtualTime time,
+      SeededTime time,
       List<VirtualServer> servers,
       EndpointSet endpoints,
       ServiceBalancer balancer,
@@ -77,7 +77,7 @@ final class VirtualCaller {
 
   private void scheduleNextCall() {
     time.after(
-        time.exponential(VirtualTime.SECOND / perSecond),
+        time.exponential(SeededTime.SECOND / perSecond),
         () -> {
           new Call(() -> {}).attempt();
           scheduleNextCall();
@@ -90,7 +90,7 @@ final class VirtualCaller {
    */
   void startClosedLoop(int outstanding) {
     for (int i = 0; i < outstanding; i++) {
-      time.after(time.exponential(VirtualTime.MILLI), this::next);
+      time.after(time.exponential(SeededTime.MILLI), this::next);
     }
   }
 

@@ -27,12 +27,12 @@ public final class VirtualMesh {
 
   /** A factory for a picker that exists only in the simulation. */
   interface PickerFactory {
-    Picker create(VirtualTime time, List<VirtualServer> servers, List<Endpoint> endpoints);
+    Picker create(SeededTime time, List<VirtualServer> servers, List<Endpoint> endpoints);
   }
 
   private static final int SLOTS = 4;
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final Latencies latencies = new Latencies();
   private final BalanceSettings settings;
   private final List<VirtualServer> servers;
@@ -61,7 +61,7 @@ public final class VirtualMesh {
       List<Integer> weights,
       List<String> zones,
       List<Integer> slots) {
-    this.time = new VirtualTime(seed);
+    this.time = new SeededTime(seed);
     this.settings = settings;
     this.weights = weights;
     this.zones = zones;
@@ -94,7 +94,7 @@ public final class VirtualMesh {
     callers.forEach(caller -> caller.setRate(perSecond / callers.size()));
   }
 
-  public VirtualTime time() {
+  public SeededTime time() {
     return time;
   }
 

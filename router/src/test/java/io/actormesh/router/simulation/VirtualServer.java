@@ -33,12 +33,12 @@ public final class VirtualServer {
 
   private record QueuedCall(ReplyListener listener, long sinceNanos) {}
 
-  static final long NETWORK_DELAY_NANOS = 100 * VirtualTime.MICRO;
+  static final long NETWORK_DELAY_NANOS = 100 * SeededTime.MICRO;
 
   /** The result of a call that has exceeded its deadline. Such a call is not retried. */
   static final AttemptResult TIMED_OUT = AttemptResult.LOST;
 
-  private final VirtualTime time;
+  private final SeededTime time;
   private final int slots;
   private final Queue<QueuedCall> queue = new ArrayDeque<>();
   private final PrequalLatencies prequalLatencies = new PrequalLatencies();
@@ -49,7 +49,7 @@ public final class VirtualServer {
   private int callsOnNetwork;
   private int busySlots;
   private long pausedUntil;
-  private double meanNanos = 5.0 * VirtualTime.MILLI;
+  private double meanNanos = 5.0 * SeededTime.MILLI;
   private double failureRate;
   private double coldSlowdown = 1;
   private int coldCalls;
@@ -59,7 +59,7 @@ public final class VirtualServer {
   private double busyNanos;
   private double utilization;
 
-  public VirtualServer(VirtualTime time, int slots) {
+  public VirtualServer(SeededTime time, int slots) {
     this.time = time;
     this.slots = slots;
   }
@@ -94,7 +94,7 @@ public final class VirtualServer {
    */
   public VirtualServer withBackgroundLoad(double perSecond) {
     time.after(
-        time.exponential(VirtualTime.SECOND / perSecond),
+        time.exponential(SeededTime.SECOND / perSecond),
         () -> {
           accept((result, report) -> {});
           withBackgroundLoad(perSecond);
@@ -225,7 +225,7 @@ public final class VirtualServer {
   private void updateUtilization(long serviceNanos) {
     busyNanos += serviceNanos;
     long window = time.nowNanos() - windowStart;
-    if (window >= 100L * VirtualTime.MILLI) {
+    if (window >= 100L * SeededTime.MILLI) {
       utilization = Math.min(1, busyNanos / (slots * (double) window));
       windowStart = time.nowNanos();
       busyNanos = 0;
@@ -235,7 +235,7 @@ public final class VirtualServer {
   private void reply(ReplyListener listener, AttemptResult result) {
     long age = queue.isEmpty() ? 0 : time.nowNanos() - queue.element().sinceNanos();
     int permille = asynchronous ? 0 : (int) (1000 * utilization);
-    Report report = new Report(calls(), (int) (age / VirtualTime.MICRO), permille);
+    Report report = new Report(calls(), (int) (age / SeededTime.MICRO), permille);
     time.after(NETWORK_DELAY_NANOS, () -> listener.onReply(result, report));
   }
 }

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
  * A discrete-event clock that is also the simulation's only source of randomness, so runs with the
  * same seed are identical.
  */
-public final class VirtualTime {
+public final class SeededTime {
 
   public static final long MICRO = 1_000;
   public static final long MILLI = 1_000_000;
@@ -26,7 +26,7 @@ public final class VirtualTime {
   private long nowNanos;
   private long scheduled;
 
-  public VirtualTime(long seed) {
+  public SeededTime(long seed) {
     this.random = new SplittableRandom(seed);
   }
 
