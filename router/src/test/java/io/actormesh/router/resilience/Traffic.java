@@ -1,7 +1,5 @@
 package io.actormesh.router.resilience;
 
-import static java.util.Comparator.comparingLong;
-
 import io.actormesh.router.AttemptResult;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
@@ -11,30 +9,25 @@ import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.balance.Picker;
 import io.actormesh.router.balance.ServiceBalancer;
 import io.actormesh.router.balance.TestEndpoints;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /** Simulates one caller that calls a service at a constant rate in virtual time. */
 final class Traffic implements EjectionListener {
 
-  private record Completion(long atNanos, Runnable action) {}
-
   final List<Endpoint> endpoints;
   final OutlierDetector detector;
   final List<String> events = new ArrayList<>();
   final List<EjectionCause> causes = new ArrayList<>();
-  private final Queue<Completion> inFlight =
-      new PriorityQueue<>(comparingLong(Completion::atNanos));
+  private final VirtualTime clock = VirtualTime.startingAt(0);
   private final ServiceBalancer balancer;
   private final Picker picker;
   private final long intervalNanos;
-  private long nowNanos;
 
   Traffic(int endpoints, int callsPerSecond, BalanceSettings balance) {
     this.endpoints = TestEndpoints.ready(endpoints);
@@ -61,24 +54,23 @@ final class Traffic implements EjectionListener {
       Function<Endpoint, AttemptResult> service,
       Function<Endpoint, Duration> latency) {
     int[] calls = new int[endpoints.size()];
-    for (long end = nowNanos + time.toNanos();
-        nowNanos < end;
+    for (long end = nowNanos() + time.toNanos();
+        nowNanos() < end;
         advance(Duration.ofNanos(intervalNanos))) {
       Endpoint endpoint = call(true);
       calls[endpoint.id().instance()]++;
       endpoint.load().begin();
-      long startNanos = nowNanos;
+      long startNanos = nowNanos();
       long endNanos = startNanos + latency.apply(endpoint).toNanos();
       AttemptResult result = service.apply(endpoint);
-      inFlight.add(
-          new Completion(endNanos, () -> complete(endpoint, result, startNanos, endNanos)));
+      clock.after(endNanos - startNanos, () -> complete(endpoint, result, startNanos, endNanos));
     }
     return calls;
   }
 
   /** Picks the endpoint for a new call, preferring an ejected endpoint that is due for a probe. */
   Endpoint call(boolean repeatable) {
-    RoutedCall call = TestEndpoints.call(nowNanos, repeatable);
+    RoutedCall call = TestEndpoints.call(nowNanos(), repeatable);
     Optional<Endpoint> probe = detector.claimProbe(call, picker::admits);
     return probe.or(() -> picker.pick(call)).orElseThrow();
   }
@@ -91,23 +83,16 @@ final class Traffic implements EjectionListener {
 
   /** Advances the clock and completes the calls that finish during that time. */
   void advance(Duration time) {
-    advanceTo(nowNanos + time.toNanos());
-  }
-
-  private void advanceTo(long targetNanos) {
-    while (!inFlight.isEmpty() && inFlight.element().atNanos() <= targetNanos) {
-      inFlight.remove().action().run();
-    }
-    nowNanos = targetNanos;
+    clock.advance(time);
   }
 
   /** Advances the clock to the end of the given endpoint's ejection time. */
   void advanceUntilProbeIsDue(int endpoint) {
-    advanceTo(endpoints.get(endpoint).ejection().state().untilNanos());
+    clock.advanceTo(endpoints.get(endpoint).ejection().state().untilNanos());
   }
 
   long nowNanos() {
-    return nowNanos;
+    return clock.nowNanos();
   }
 
   long ejectedCount() {

@@ -1,13 +1,14 @@
 package io.actormesh.throttle.simulation;
 
+import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import io.actormesh.throttle.queue.AdmissionQueue;
 import io.actormesh.throttle.queue.QueuedWork;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -136,11 +137,9 @@ final class HostSimulation {
 
     @Override
     protected boolean ended() {
-      return now - arrived > Math.min(deadline, group.timeout);
+      return now() - arrived > Math.min(deadline, group.timeout);
     }
   }
-
-  private record Arrival(long at, CallerGroup group) {}
 
   /**
    * The service time of a call in nanoseconds. This field and the algorithm may be changed between
@@ -155,12 +154,10 @@ final class HostSimulation {
 
   private final AdmissionQueue<Call> queue = new AdmissionQueue<>("waiting", () -> algorithm);
   private final Random random = new Random(11);
-  private final PriorityQueue<Arrival> arrivals =
-      new PriorityQueue<>((a, b) -> Long.compare(a.at, b.at));
+  private final VirtualTime time = VirtualTime.startingAt(0);
   private final List<CallerGroup> groups = new ArrayList<>();
   private final long deadline;
   private final boolean newestFirst;
-  private long now;
   private long freeAt;
   private @Nullable Call running;
 
@@ -172,7 +169,7 @@ final class HostSimulation {
   HostSimulation with(CallerGroup group) {
     groups.add(group);
     for (int i = 0; i < group.concurrency; i++) {
-      arrivals.add(new Arrival(now, group));
+      scheduleArrival(group, 0);
     }
     if (group.concurrency == 0) {
       scheduleOpenLoopCall(group);
@@ -183,37 +180,47 @@ final class HostSimulation {
   /** Stops new calls from the given group. Its queued calls remain in the queue. */
   void remove(CallerGroup group) {
     groups.remove(group);
-    arrivals.removeIf(arrival -> arrival.group == group);
   }
 
   private void scheduleOpenLoopCall(CallerGroup group) {
     long gap = (long) (-Math.log(1 - random.nextDouble()) / group.perSecond * 1e9);
-    arrivals.add(new Arrival(now + gap, group));
+    scheduleArrival(group, gap);
   }
 
   /** Resets the statistics and advances the simulation by the given time. */
   void run(long nanos) {
     groups.forEach(CallerGroup::resetStats);
-    long end = now + nanos;
-    while (true) {
-      Arrival arrival = arrivals.peek();
-      long arrivalTime = arrival == null ? Long.MAX_VALUE : arrival.at;
-      if (Math.min(running == null ? Long.MAX_VALUE : freeAt, arrivalTime) > end) {
-        now = end;
-        return;
-      }
-      if (running != null && freeAt <= arrivalTime) {
-        now = freeAt;
-        finish(running);
-      } else if (arrival != null) {
-        now = arrivalTime;
-        arrivals.remove();
-        arrive(arrival.group);
-      }
-      if (running == null) {
-        startNext();
-      }
+    time.advance(Duration.ofNanos(nanos));
+  }
+
+  private void scheduleArrival(CallerGroup group, long delay) {
+    time.after(
+        delay,
+        () -> {
+          // A call that finishes at the same instant frees its place first.
+          finishIfDue();
+          if (groups.contains(group)) {
+            arrive(group);
+            startNextIfIdle();
+          }
+        });
+  }
+
+  private void finishIfDue() {
+    if (running != null && freeAt <= now()) {
+      finish(running);
+      startNext();
     }
+  }
+
+  private void startNextIfIdle() {
+    if (running == null) {
+      startNext();
+    }
+  }
+
+  private long now() {
+    return time.nowNanos();
   }
 
   private void arrive(CallerGroup group) {
@@ -221,8 +228,8 @@ final class HostSimulation {
     if (group.concurrency == 0) {
       scheduleOpenLoopCall(group);
     }
-    Call call = new Call(group, now);
-    if (queue.tryAdmit(call, now).admitted()) {
+    Call call = new Call(group, now());
+    if (queue.tryAdmit(call, now()).admitted()) {
       queue.add(call);
     } else {
       group.rejected++;
@@ -232,34 +239,35 @@ final class HostSimulation {
 
   private void scheduleClosedLoopCall(CallerGroup group, long delay) {
     if (group.concurrency > 0) {
-      arrivals.add(new Arrival(now + delay, group));
+      scheduleArrival(group, delay);
     }
   }
 
   private void finish(Call call) {
     running = null;
     queue.recordRunTime(call, threadTime.getAsLong());
-    queue.release(call, Outcome.SUCCESS, now);
-    call.group.recordLatency(now - call.arrived);
+    queue.release(call, Outcome.SUCCESS, now());
+    call.group.recordLatency(now() - call.arrived);
     scheduleClosedLoopCall(call.group, 0);
   }
 
   private void startNext() {
     for (Call surplus; (surplus = queue.takeSurplus()) != null; ) {
       surplus.group.rejected++;
-      queue.release(surplus, Outcome.IGNORED, now);
+      queue.release(surplus, Outcome.IGNORED, now());
       scheduleClosedLoopCall(surplus.group, 100 * Simulation.MILLI);
     }
-    Call call = queue.take(newestFirst, now);
+    Call call = queue.take(newestFirst, now());
     while (call != null && call.ended()) {
       call.group.expired++;
-      queue.release(call, Outcome.DROPPED, now);
+      queue.release(call, Outcome.DROPPED, now());
       scheduleClosedLoopCall(call.group, 0);
-      call = queue.take(newestFirst, now);
+      call = queue.take(newestFirst, now());
     }
     if (call != null) {
       running = call;
-      freeAt = now + serviceTime;
+      freeAt = now() + serviceTime;
+      time.after(serviceTime, this::finishIfDue);
     }
   }
 }

@@ -4,13 +4,14 @@ import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.test.VirtualTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -29,26 +30,21 @@ final class SimulatedNode {
     HANG
   }
 
-  private record Timer(long time, long order, Runnable action) {}
-
   final SplittableRandom random;
   final PendingModel database;
   final DeliveryScheduler scheduler;
   final BitSet held = new BitSet();
   Function<StoredEvent, Outcome> handler = event -> Outcome.SUCCEED;
   double databaseFailureRate;
-  long now;
   long duplicates;
   long attempts;
 
   private final ConsumerSettings settings;
   private final DeliveryLimits limits;
-  private final PriorityQueue<Timer> timers =
-      new PriorityQueue<>(Comparator.comparingLong(Timer::time).thenComparingLong(Timer::order));
+  private final VirtualTime time = VirtualTime.startingAt(0);
   private final Map<String, EventPosition> handled = new HashMap<>();
   private final Map<String, EventPosition> reported = new HashMap<>();
   private final Map<String, Long> inFlight = new HashMap<>();
-  private long order;
 
   SimulatedNode(long seed, ConsumerSettings settings, DeliveryLimits limits, int eventSize) {
     this.random = new SplittableRandom(seed);
@@ -61,8 +57,8 @@ final class SimulatedNode {
             SOURCE,
             limits,
             key -> held.get(SOURCE.partitionOf(key)),
-            () -> now,
-            new RetryBackoff(() -> Instant.ofEpochMilli(now), random));
+            time::nowMillis,
+            new RetryBackoff(() -> Instant.ofEpochMilli(now()), random));
     held.set(0, SOURCE.partitions());
     tick();
   }
@@ -93,31 +89,30 @@ final class SimulatedNode {
     return last.writer().equals(database.stream(key).writer()) ? last.sequenceNumber() : 0;
   }
 
+  /** Returns the milliseconds since the start of the simulation. */
+  long now() {
+    return time.nowMillis();
+  }
+
   void runFor(long millis) {
-    long end = now + millis;
-    while (timers.element().time() <= end) {
-      step();
-    }
-    now = end;
+    time.advance(Duration.ofMillis(millis));
   }
 
   void runUntil(BooleanSupplier condition, long maxMillis) {
-    long end = now + maxMillis;
+    long end = now() + maxMillis;
     while (!condition.getAsBoolean()) {
-      check(now <= end, "the condition does not hold after " + maxMillis + " ms");
-      step();
+      check(now() <= end, "the condition does not hold after " + maxMillis + " ms");
+      time.runNext();
     }
   }
 
-  private void step() {
-    Timer next = timers.remove();
-    now = next.time();
-    next.action().run();
-    poll();
-  }
-
   private void after(long millis, Runnable action) {
-    timers.add(new Timer(now + millis, order++, action));
+    time.after(
+        millis * 1_000_000,
+        () -> {
+          action.run();
+          poll();
+        });
   }
 
   private void tick() {
@@ -209,7 +204,7 @@ final class SimulatedNode {
 
   private void check(boolean condition, String problem) {
     if (!condition) {
-      throw new AssertionError("At " + now + " ms: " + problem);
+      throw new AssertionError("At " + now() + " ms: " + problem);
     }
   }
 }
