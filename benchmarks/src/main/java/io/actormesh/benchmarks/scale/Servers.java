@@ -18,6 +18,7 @@ import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.telemetry.HostObserver;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,7 @@ final class Servers {
     return host;
   }
 
-  void schedule(Duration delay, Runnable task) {
-    var unused = system.scheduler().scheduleOnce(delay, task, system.executionContext());
+  Timers timers() {
+    return Timers.of(system);
   }
 }

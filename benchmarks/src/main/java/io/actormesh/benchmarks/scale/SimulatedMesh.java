@@ -79,7 +79,7 @@ final class SimulatedMesh {
         CallLayers.clients(
             new ClientEnvironment(
                 new ClientEnvironment.Node(
-                    "caller", ticker, RANDOM, servers::schedule, false, group -> false),
+                    "caller", servers.timers(), RANDOM, false, group -> false),
                 new ClientEnvironment.Routing(
                     endpoints::route,
                     endpoint -> link(servers, peersByNode, endpoint),

@@ -3,12 +3,13 @@ package io.actormesh.membership.consul;
 import static scala.jdk.javaapi.OptionConverters.toScala;
 
 import io.actormesh.membership.consul.ConsulException.Kind;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.discovery.Lookup;
 import org.apache.pekko.discovery.ServiceDiscovery;
@@ -46,10 +47,10 @@ public final class ConsulDiscovery extends ServiceDiscovery {
   public Future<Resolved> lookup(Lookup lookup, FiniteDuration timeout) {
     String service = lookup.serviceName();
     CompletionStage<Resolved> resolved =
-        client
-            .passingInstances(service)
-            .toCompletableFuture()
-            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        Timers.system()
+            .orTimeout(
+                client.passingInstances(service).toCompletableFuture(),
+                Duration.ofMillis(timeout.toMillis()))
             .handle((entries, failure) -> resultOrFallback(service, entries, failure))
             .thenApply(entries -> new Resolved(service, targets(entries)));
     return FutureConverters.asScala(resolved);

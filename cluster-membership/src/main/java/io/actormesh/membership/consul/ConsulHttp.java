@@ -1,6 +1,7 @@
 package io.actormesh.membership.consul;
 
 import io.actormesh.membership.tls.ReloadingHttpClient;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Sends HTTP requests with the ACL token to the Consul agent. Every request has a timeout. */
 final class ConsulHttp {
@@ -70,11 +70,9 @@ final class ConsulHttp {
     }
     CompletableFuture<HttpResponse<String>> exchange =
         client.get().sendAsync(request, BodyHandlers.ofString());
-    return exchange
-        .copy()
-        // The request timeout covers only the response headers, so the body needs a separate
-        // timeout.
-        .orTimeout(timeout.plus(settings.timeout()).toMillis(), TimeUnit.MILLISECONDS)
+    // The request timeout covers only the response headers, so the body needs a separate timeout.
+    return Timers.system()
+        .orTimeout(exchange.copy(), timeout.plus(settings.timeout()))
         // Switch to the executor, because on small machines the HTTP client completes its futures
         // on a pool that starts a thread per task.
         .whenCompleteAsync(

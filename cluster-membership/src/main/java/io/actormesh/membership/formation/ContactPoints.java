@@ -1,11 +1,11 @@
 package io.actormesh.membership.formation;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -47,17 +47,17 @@ final class ContactPoints {
   CompletionStage<Address> clusterAddress(HostPort admin) {
     String uri = "http://" + admin + "/" + BootstrapRoute.PATH + "/seed-nodes";
     Http http = Http.get(system);
-    return http.singleRequest(
-            HttpRequest.create(uri),
-            http.defaultClientHttpsContext(),
-            noRetrySettings(),
-            Adapter.toClassic(system).log())
-        .thenCompose(
-            response ->
-                response.entity().withSizeLimit(MAX_BYTES).toStrict(TIMEOUT.toMillis(), system))
-        .thenApply(ContactPoints::parseSelfNode)
-        .toCompletableFuture()
-        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    CompletionStage<Address> address =
+        http.singleRequest(
+                HttpRequest.create(uri),
+                http.defaultClientHttpsContext(),
+                noRetrySettings(),
+                Adapter.toClassic(system).log())
+            .thenCompose(
+                response ->
+                    response.entity().withSizeLimit(MAX_BYTES).toStrict(TIMEOUT.toMillis(), system))
+            .thenApply(ContactPoints::parseSelfNode);
+    return Timers.system().orTimeout(address.toCompletableFuture(), TIMEOUT);
   }
 
   private static Address parseSelfNode(HttpEntity.Strict body) {

@@ -1,12 +1,12 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -137,9 +137,8 @@ final class JoinCompatibility {
             .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
             .isPresent();
     return rejected
-        ? rejection
-            .copy()
-            .completeOnTimeout("", REASON_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        ? Timers.system()
+            .completeOnTimeout(rejection.copy(), "", REASON_TIMEOUT)
             .thenApply(reason -> Done.getInstance())
         : CompletableFuture.completedFuture(Done.getInstance());
   }

@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -8,10 +9,10 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeProbe {
 
-  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * Matches the messages with which C libraries report a nonexistent host name. Other messages
@@ -82,8 +83,10 @@ final class NodeProbe {
     CompletableFuture<Void> connected = new CompletableFuture<>();
     try {
       AsynchronousSocketChannel channel = AsynchronousSocketChannel.open();
-      connected.orTimeout(CONNECT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-      var unused = connected.whenComplete((done, failure) -> close(channel));
+      var unused =
+          Timers.system()
+              .orTimeout(connected, CONNECT_TIMEOUT)
+              .whenComplete((done, failure) -> close(channel));
       channel.connect(
           new InetSocketAddress(
               InetAddress.getByName(node.getHost().orElseThrow()), node.getPort().orElseThrow()),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.kubernetes.PodLabels.PodId;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -104,10 +104,9 @@ public final class EndpointSlices {
     }
     long waitMillis = labelWaitMillis;
     labelWaitMillis = LABEL_WAIT_MILLIS;
-    return podLabels
-        .update(pods, timeout)
-        .copy()
-        .completeOnTimeout(false, waitMillis, TimeUnit.MILLISECONDS)
+    return Timers.system()
+        .completeOnTimeout(
+            podLabels.update(pods, timeout).copy(), false, Duration.ofMillis(waitMillis))
         .thenApplyAsync(read -> endpoints(slices), executor);
   }
 

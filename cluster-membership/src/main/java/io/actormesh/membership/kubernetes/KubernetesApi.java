@@ -7,6 +7,7 @@ import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,9 +108,8 @@ final class KubernetesApi {
             .build();
     CompletableFuture<HttpResponse<String>> exchange = client().sendAsync(request, body);
     // The request timeout covers only the response headers, so the body needs a separate timeout.
-    return exchange
-        .copy()
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+    return Timers.system()
+        .orTimeout(exchange.copy(), timeout)
         .handleAsync(
             (response, failure) -> {
               if (response == null) {

@@ -3,6 +3,7 @@ package io.actormesh.membership.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,8 +108,7 @@ final class PodLabels {
     long millis =
         Math.min(MAX_RETRY_DELAY.toMillis(), Math.max(retryDelay.toMillis(), requested.toMillis()));
     retryDelay = Duration.ofMillis(2 * millis);
-    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor)
-        .execute(this::resume);
+    Timers.system().delayedExecutor(Duration.ofMillis(millis), executor).execute(this::resume);
   }
 
   private void resume() {

@@ -2,13 +2,14 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.state.JournalTable.Recovery;
 import io.actormesh.state.ReadAhead.Page;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
 import scala.Function1;
@@ -24,7 +25,7 @@ public final class PostgresJournal extends BatchingJournal {
 
   // A recovery waits for an open write for 2 seconds, and then fails until its next attempt.
   private static final int MAX_CHECKS = 20;
-  private static final long CHECK_MILLIS = 100;
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
   private final JournalTable table;
   private final BatchedLookup<Recovery, Page<JournalRow>> firstPages;
@@ -109,8 +110,7 @@ public final class PostgresJournal extends BatchingJournal {
                   : CompletableFuture.completedFuture(recovery)
                       .thenComposeAsync(
                           again -> afterOpenWrite(again, checks - 1),
-                          CompletableFuture.delayedExecutor(
-                              CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+                          Timers.system().delayedExecutor(CHECK_INTERVAL, Runnable::run));
             });
   }
 }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
@@ -21,6 +20,7 @@ import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.view.View;
+import io.actormesh.test.VirtualTime;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -105,9 +105,8 @@ class ViewRedeliveryTest {
             new LocalViews.Environment(
                 () -> fixture.database,
                 capture,
-                Ticker.system(),
+                new VirtualTime(),
                 InstantSource.system(),
-                (delay, task) -> {},
                 Runnable::run,
                 Runnable::run,
                 1));

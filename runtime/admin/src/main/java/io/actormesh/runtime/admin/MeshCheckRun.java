@@ -8,12 +8,13 @@ import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import io.actormesh.runtime.telemetry.LimitHolders;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class MeshCheckRun {
 
-  private static final long ROUND_MILLIS = 1000;
+  private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_ROUNDS = 8;
 
   /**
@@ -92,8 +93,7 @@ final class MeshCheckRun {
   }
 
   private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {
-    Executor delayedExecutor =
-        CompletableFuture.delayedExecutor(ROUND_MILLIS, TimeUnit.MILLISECONDS, executor);
+    Executor delayedExecutor = Timers.system().delayedExecutor(ROUND_INTERVAL, executor);
     return CompletableFuture.supplyAsync(mesh::now, delayedExecutor)
         .thenCompose(
             requestedAt ->

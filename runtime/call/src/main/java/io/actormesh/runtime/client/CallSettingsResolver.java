@@ -29,7 +29,7 @@ final class CallSettingsResolver {
     RequestScope request = RequestScope.of(context);
     // Without a priority from the HTTP client, the operation's priority applies.
     CallContext prioritySource = request == null || request.hasPriority() ? context : null;
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     return new CallSettings(
         caller(context, source, options),
         priority(prioritySource, source, options, operationPolicy),

@@ -4,19 +4,18 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.OverloadPropagation;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.policy.Policies;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -37,39 +36,35 @@ public record ClientEnvironment(
    * The calling node.
    *
    * @param name the node's name, which is the caller name for calls that are not made by a service
-   * @param ticker the node's monotonic clock
+   * @param timers the node's clock and timers
    * @param random a thread-safe generator for trace IDs and backoff delays
-   * @param timer the scheduler for delayed tasks, which must be short and must not block
    * @param faults whether fault injection is enabled
    * @param groups a fast test of whether this node belongs to the named group of a traffic rule
    * @param hedgeTimer the scheduler for hedge delays
    */
   public record Node(
       String name,
-      Ticker ticker,
+      Timers timers,
       RandomGenerator random,
-      BiConsumer<Duration, Runnable> timer,
       boolean faults,
       Predicate<String> groups,
       HedgeTimer hedgeTimer) {
 
-    /** Creates a node that also uses {@code timer} for hedge delays. */
+    /** Creates a node that also uses {@code timers} for hedge delays. */
     public Node(
         String name,
-        Ticker ticker,
+        Timers timers,
         RandomGenerator random,
-        BiConsumer<Duration, Runnable> timer,
         boolean faults,
         Predicate<String> groups) {
       this(
           name,
-          ticker,
+          timers,
           random,
-          timer,
           faults,
           groups,
           (delayNanos, task) -> {
-            timer.accept(Duration.ofNanos(delayNanos), task);
+            timers.schedule(Duration.ofNanos(delayNanos), task);
             return null;
           });
     }

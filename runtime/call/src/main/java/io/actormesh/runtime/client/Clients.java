@@ -71,7 +71,7 @@ public final class Clients implements AutoCloseable {
             environment.futures().callbacks(),
             environment.futures().completions(),
             environment.futures().completionThreads(),
-            environment.node().ticker());
+            environment.node().timers());
   }
 
   /** Returns the client for the contract's service. Repeated calls return the same object. */
@@ -143,7 +143,7 @@ public final class Clients implements AutoCloseable {
     ServiceBulkhead bulkhead = bulkheads.get(service);
     return bulkhead == null
         ? null
-        : bulkhead.limits().remainingQuota(flow, environment.node().ticker().nowNanos());
+        : bulkhead.limits().remainingQuota(flow, environment.node().timers().nowNanos());
   }
 
   /**
@@ -226,13 +226,13 @@ public final class Clients implements AutoCloseable {
 
   /** Returns the number of retries remaining in this node's retry budget for the service. */
   public long retriesLeft(String service) {
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     return retryBudget(service, now).available(budgetSettings(service), now);
   }
 
   /** Returns the number of hedges that this node's retry budget for the service allows. */
   public long hedgesLeft(String service) {
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     return retryBudget(service, now).availableForHedges(budgetSettings(service), now);
   }
 
@@ -254,7 +254,7 @@ public final class Clients implements AutoCloseable {
    * and the limits.
    */
   public List<CallerLimitsSnapshot> callerStats() {
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     return reportedBulkheads().entrySet().stream()
         .map(each -> each.getValue().stats(each.getKey(), now))
         .toList();
@@ -292,15 +292,14 @@ public final class Clients implements AutoCloseable {
         new CallerLimits(
             throttle,
             new CallerQuotas(service, environment.routing().quotas(), throttle),
-            environment.node().ticker(),
+            environment.node().timers(),
             holders),
-        new RetryBudget(environment.node().ticker().nowNanos()),
+        new RetryBudget(environment.node().timers().nowNanos()),
         new WaitingCalls(
             environment.routing().routes().apply(service),
             new RelocationWait(() -> throttle.get().movingCalls()),
             new ReadinessWait(throttle),
-            environment.node().ticker(),
-            environment.node().timer(),
+            environment.node().timers(),
             holders));
   }
 
@@ -327,7 +326,7 @@ public final class Clients implements AutoCloseable {
         bulkhead.retries(),
         bulkhead.waiting(),
         new CallStats(environment.observation().metrics(), contract.name(), operation.name()),
-        new RouteDecisionSampler(environment.node().ticker()),
+        new RouteDecisionSampler(environment.node().timers()),
         environment.encoding().streams());
   }
 

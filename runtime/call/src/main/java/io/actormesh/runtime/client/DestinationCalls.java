@@ -60,10 +60,9 @@ public abstract class DestinationCalls<M, R> {
     Consumer<LimitHolder> holders = environment.observation().metrics().limitHolders()::record;
     this.bulkhead =
         new ServiceBulkhead(
-            CallerLimits.ofExternal(throttle, quotas, node.ticker(), holders, node.random()),
-            new RetryBudget(node.ticker().nowNanos()),
-            new WaitingCalls(
-                destination.route(), wait, wait, node.ticker(), node.timer(), holders));
+            CallerLimits.ofExternal(throttle, quotas, node.timers(), holders, node.random()),
+            new RetryBudget(node.timers().nowNanos()),
+            new WaitingCalls(destination.route(), wait, wait, node.timers(), holders));
   }
 
   public final String service() {
@@ -194,7 +193,7 @@ public abstract class DestinationCalls<M, R> {
         bulkhead.retries(),
         bulkhead.waiting(),
         new CallStats(environment.observation().metrics(), service(), metricLabel),
-        new RouteDecisionSampler(environment.node().ticker()),
+        new RouteDecisionSampler(environment.node().timers()),
         environment.encoding().streams(),
         protocol(destination, operation));
   }
@@ -203,7 +202,7 @@ public abstract class DestinationCalls<M, R> {
   public long retriesLeft() {
     return bulkhead
         .retries()
-        .available(policy().retryBudget(), environment.node().ticker().nowNanos());
+        .available(policy().retryBudget(), environment.node().timers().nowNanos());
   }
 
   /**
@@ -216,7 +215,7 @@ public abstract class DestinationCalls<M, R> {
 
   /** Returns a caller's remaining quota, or null if the service has no per-caller rate limit. */
   public @Nullable RemainingQuota remainingQuota(int flow) {
-    return bulkhead.limits().remainingQuota(flow, environment.node().ticker().nowNanos());
+    return bulkhead.limits().remainingQuota(flow, environment.node().timers().nowNanos());
   }
 
   /** Returns the priority that a request would have; see {@link Clients#priority}. */

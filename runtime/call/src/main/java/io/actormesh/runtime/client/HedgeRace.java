@@ -77,7 +77,7 @@ final class HedgeRace<C> {
     if (closed || failed || call.isCompleted()) {
       return null;
     }
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     call.preparePick(now);
     inFlight.forEach(attempt -> call.history.markTried(attempt.endpoint()));
     Endpoint endpoint = call.target.route().pickHedge(call, primary.endpoint()).orElse(null);
@@ -111,7 +111,7 @@ final class HedgeRace<C> {
       return null;
     }
     return new CallAttempt<>(
-        call, endpoint, environment.routing().links().apply(endpoint), environment.node().ticker());
+        call, endpoint, environment.routing().links().apply(endpoint), environment.node().timers());
   }
 
   private void recordSkipped(Hedger.Verdict reason) {
@@ -175,7 +175,7 @@ final class HedgeRace<C> {
     if (closed) {
       return true;
     }
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     if (!inFlight.isEmpty() && (attempt != primary || isRetryable(failure))) {
       failed = true;
       call.history.recordFailure(attempt, failure, now);

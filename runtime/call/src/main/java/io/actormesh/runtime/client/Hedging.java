@@ -54,7 +54,7 @@ public final class Hedging {
     if (existing != null) {
       return existing;
     }
-    Hedger hedger = new Hedger(target.retries(), environment.node().ticker().nowNanos());
+    Hedger hedger = new Hedger(target.retries(), environment.node().timers().nowNanos());
     return operations.computeIfAbsent(
         key, unused -> new HedgedOperation(key.service(), name, hedger));
   }
@@ -106,7 +106,7 @@ public final class Hedging {
   }
 
   private String describeObstacle(@Nullable Hedger hedger, Explanation route, long hedgesLeft) {
-    if (hedger != null && hedger.isPaused(environment.node().ticker().nowNanos())) {
+    if (hedger != null && hedger.isPaused(environment.node().timers().nowNanos())) {
       return " Hedging is currently paused, because the service is overloaded.";
     }
     if (route.candidates().stream().filter(each -> each.excluded().isEmpty()).count() < 2) {

@@ -148,7 +148,7 @@ final class RefCalls {
   }
 
   private void warn(String service, Throwable failure) {
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     Warnings state =
         warnings.computeIfAbsent(
             service, name -> new Warnings(new AtomicLong(now), new AtomicLong()));

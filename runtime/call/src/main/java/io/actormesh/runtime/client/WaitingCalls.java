@@ -3,8 +3,8 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.cluster.ServiceRoute;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.share.LimitHolder;
 import io.actormesh.throttle.share.Share;
 import io.actormesh.throttle.share.SharedLimit;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -48,8 +47,7 @@ public final class WaitingCalls {
   private final EndpointWaitRule readinessRule;
   private final SharedLimit moving;
   private final SharedLimit pending;
-  private final Ticker ticker;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
   private final List<Waiter> waiting = new ArrayList<>();
   private boolean pollScheduled;
   private boolean listening;
@@ -66,8 +64,7 @@ public final class WaitingCalls {
       ServiceRoute route,
       EndpointWaitRule relocationRule,
       EndpointWaitRule readinessRule,
-      Ticker ticker,
-      BiConsumer<Duration, Runnable> timer,
+      Timers timers,
       Consumer<LimitHolder> holders) {
     this.moving =
         new SharedLimit(
@@ -81,8 +78,7 @@ public final class WaitingCalls {
     this.route = route;
     this.relocationRule = relocationRule;
     this.readinessRule = readinessRule;
-    this.ticker = ticker;
-    this.timer = timer;
+    this.timers = timers;
   }
 
   /**
@@ -131,7 +127,7 @@ public final class WaitingCalls {
       return;
     }
     EndpointSet endpoints = route.endpoints();
-    long now = ticker.nowNanos();
+    long now = timers.nowNanos();
     EndpointWaitRule.FailureReason failureReason = null;
     synchronized (waiting) {
       rule.update(endpoints, now);
@@ -169,7 +165,7 @@ public final class WaitingCalls {
 
   /** Returns a clause that names the largest holder; see {@link SharedLimit#reportRejection}. */
   String reportRejection() {
-    return limit().reportRejection(ticker.nowNanos());
+    return limit().reportRejection(timers.nowNanos());
   }
 
   private SharedLimit limit() {
@@ -188,12 +184,12 @@ public final class WaitingCalls {
     boolean needed = !closed && (!waiting.isEmpty() || rule.isFailingFast());
     if (needed && !pollScheduled) {
       pollScheduled = true;
-      timer.accept(waiting.isEmpty() ? FAIL_FAST_POLL_INTERVAL : POLL_INTERVAL, this::onPoll);
+      timers.schedule(waiting.isEmpty() ? FAIL_FAST_POLL_INTERVAL : POLL_INTERVAL, this::onPoll);
     }
     if (!waiting.isEmpty() && !listening) {
       listening = true;
-      // Dispatch through the timer, so that calls are not sent on the registry's thread.
-      route.onNextChange(() -> timer.accept(Duration.ZERO, this::onEndpointsChanged));
+      // Dispatch through a timer, so that calls are not sent on the registry's thread.
+      route.onNextChange(() -> timers.schedule(Duration.ZERO, this::onEndpointsChanged));
     }
   }
 
@@ -212,7 +208,7 @@ public final class WaitingCalls {
    *     while the lock is held
    */
   private void checkWaiters(Runnable resetTrigger) {
-    long now = ticker.nowNanos();
+    long now = timers.nowNanos();
     EndpointWaitRule rule = rule();
     EndpointSet endpoints = route.endpoints();
     List<Waiter> dequeued = new ArrayList<>();

@@ -30,7 +30,7 @@ final class CheckExecution {
       threads.checks().execute(() -> invoke(future));
     }
     String timeoutMessage = "timed out after " + timeout.toMillis() + " ms";
-    threads.timer().accept(timeout, () -> future.complete(HealthResult.failed(timeoutMessage)));
+    threads.timers().schedule(timeout, () -> future.complete(HealthResult.failed(timeoutMessage)));
     return future;
   }
 

@@ -91,7 +91,7 @@ final class RepeatedCheck {
       listener.run();
     }
     firstResult.complete(null);
-    threads.timer().accept(nextDelay(settings.interval()), this::run);
+    threads.timers().schedule(nextDelay(settings.interval()), this::run);
   }
 
   private Duration nextDelay(Duration interval) {

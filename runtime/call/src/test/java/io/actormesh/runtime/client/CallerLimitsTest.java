@@ -19,6 +19,7 @@ import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
+import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.AdmissionLevel;
 import io.actormesh.throttle.Decision.Refused;
 import java.time.Duration;

@@ -34,6 +34,7 @@ import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeSnapshot;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
+import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.time.Duration;
@@ -122,8 +123,7 @@ public final class TestClients implements AutoCloseable {
     clients =
         CallLayers.clients(
             new ClientEnvironment(
-                new ClientEnvironment.Node(
-                    "home", time, random, time::schedule, faults, LOCAL_GROUP::equals),
+                new ClientEnvironment.Node("home", time, random, faults, LOCAL_GROUP::equals),
                 new ClientEnvironment.Routing(
                     directory::route,
                     endpoint -> link,
@@ -251,7 +251,7 @@ public final class TestClients implements AutoCloseable {
 
   /** Returns the number of scheduled tasks that have not run yet. */
   public int timers() {
-    return time.pendingTasks();
+    return time.pendingTimers();
   }
 
   public static MeshFailure failure(CompletableFuture<?> call) throws InterruptedException {

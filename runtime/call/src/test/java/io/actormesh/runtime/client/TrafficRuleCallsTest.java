@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.router.cluster.Explanation;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

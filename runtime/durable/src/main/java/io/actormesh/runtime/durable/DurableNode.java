@@ -3,11 +3,10 @@ package io.actormesh.runtime.durable;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.keyed.KeyedDefinition;
-import java.time.Duration;
+import io.actormesh.runtime.time.Timers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -15,7 +14,6 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 /**
  * The properties of a node that its keyed services use.
  *
- * @param timer schedules non-blocking tasks
  * @param leaving returns whether the node is shutting down
  */
 public record DurableNode(
@@ -24,7 +22,7 @@ public record DurableNode(
     Config application,
     StoredState state,
     List<KeyedDefinition<?>> services,
-    BiConsumer<Duration, Runnable> timer,
+    Timers timers,
     BooleanSupplier leaving) {
 
   public Executor blocking() {

@@ -128,9 +128,9 @@ public final class NodeDeduplication {
   private Deduplication.Environment open() {
     StateStore state = node.state().store().orElseThrow();
     IdempotencyStore store = state.idempotencyKeys(node.system(), node.settings().state());
-    node.timer().accept(EXPIRY_INTERVAL, () -> deleteExpired(store, false));
+    node.timers().schedule(EXPIRY_INTERVAL, () -> deleteExpired(store, false));
     String plugin = node.system().settings().config().getString("pekko.persistence.journal.plugin");
-    return new Deduplication.Environment(store, plugin, stats, random, node.timer());
+    return new Deduplication.Environment(store, plugin, stats, random, node.timers());
   }
 
   private void deleteExpired(IdempotencyStore store, boolean failedBefore) {
@@ -148,8 +148,8 @@ public final class NodeDeduplication {
                         "Failed to delete expired idempotency keys: {}", String.valueOf(failure));
                   }
                   boolean more = !failed && deleted == EXPIRY_BATCH;
-                  node.timer()
-                      .accept(
+                  node.timers()
+                      .schedule(
                           more ? BATCH_PAUSE : EXPIRY_INTERVAL, () -> deleteExpired(store, failed));
                 });
   }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -92,11 +91,10 @@ public final class NodePersistence {
 
   private CompletionStage<Done> warmUp(StateStore store) {
     Duration duration = Collections.min(List.of(node.settings().warmUp(), MAX_WARM_UP));
-    return store
-        .warmUp(node.system(), node.settings().state(), duration)
-        .toCompletableFuture()
-        .completeOnTimeout(
-            Done.getInstance(), WARM_UP_MARGIN.plus(duration).toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<Done> warmedUp =
+        store.warmUp(node.system(), node.settings().state(), duration).toCompletableFuture();
+    return node.timers()
+        .completeOnTimeout(warmedUp, Done.getInstance(), WARM_UP_MARGIN.plus(duration));
   }
 
   /**
@@ -131,6 +129,7 @@ public final class NodePersistence {
         reminders.store(service),
         reminders.writes(),
         type -> reminders.canDeliver(service, type),
-        blocking);
+        blocking,
+        node.timers());
   }
 }

@@ -99,7 +99,7 @@ public final class StateHealth {
       }
       problem = e.getMessage();
     }
-    node.timer().accept(INTERVAL, () -> node.blocking().execute(() -> check(target)));
+    node.timers().schedule(INTERVAL, () -> node.blocking().execute(() -> check(target)));
   }
 
   private void updateDatabaseWarnings(List<String> latest) {

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.reminder.OrderedWrites;
@@ -9,6 +8,7 @@ import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSerializer;
+import io.actormesh.runtime.time.Timers;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,8 @@ public record StoredEntities(
     ReminderStore reminderStore,
     OrderedWrites reminderWrites,
     Predicate<String> deliverable,
-    Executor blocking) {
+    Executor blocking,
+    Timers timers) {
 
   /**
    * The maximum page size in bytes. A reply must fit into one cluster message (256 KiB by default).
@@ -54,7 +55,7 @@ public record StoredEntities(
   /** An erasure waits for pending events for 3 seconds: 30 checks that are 100 ms apart. */
   private static final int MAX_ERASURE_CHECKS = 30;
 
-  private static final long ERASURE_CHECK_MILLIS = 100;
+  private static final Duration ERASURE_CHECK_INTERVAL = Duration.ofMillis(100);
 
   /**
    * Sample keys that are used to derive the persistence ID prefix. Two are needed because a factory
@@ -150,7 +151,7 @@ public record StoredEntities(
     Executor executor =
         checks == MAX_ERASURE_CHECKS
             ? blocking
-            : CompletableFuture.delayedExecutor(ERASURE_CHECK_MILLIS, MILLISECONDS, blocking);
+            : timers.delayedExecutor(ERASURE_CHECK_INTERVAL, blocking);
     return CompletableFuture.supplyAsync(() -> database.erasureObstacle(id, handled), executor)
         .thenCompose(
             obstacle -> {

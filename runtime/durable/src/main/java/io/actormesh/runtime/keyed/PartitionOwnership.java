@@ -2,6 +2,7 @@ package io.actormesh.runtime.keyed;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.host.instance.KeyedMessage;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -26,6 +26,7 @@ public final class PartitionOwnership {
   private final KeyedSettings settings;
   private final BooleanSupplier leaseCheck;
   private final boolean localStateOnly;
+  private final Timers timers;
   private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
   private volatile @Nullable ActorRef<KeyedMessage> parent;
@@ -39,11 +40,16 @@ public final class PartitionOwnership {
    * @param localStateOnly whether the entities' stored state is inaccessible to other nodes
    */
   public PartitionOwnership(
-      String field, KeyedSettings settings, BooleanSupplier leaseCheck, boolean localStateOnly) {
+      String field,
+      KeyedSettings settings,
+      BooleanSupplier leaseCheck,
+      boolean localStateOnly,
+      Timers timers) {
     this.localStateOnly = localStateOnly;
     this.field = field;
     this.settings = settings;
     this.leaseCheck = leaseCheck;
+    this.timers = timers;
   }
 
   public String field() {
@@ -91,8 +97,8 @@ public final class PartitionOwnership {
     CompletableFuture<Done> arrival = new CompletableFuture<>();
     if (expected.putIfAbsent(partition, arrival) == null) {
       var unused =
-          arrival
-              .completeOnTimeout(Done.getInstance(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+          timers
+              .completeOnTimeout(arrival, Done.getInstance(), timeout)
               .thenRun(() -> expected.remove(partition, arrival));
     }
   }

@@ -2,10 +2,10 @@ package io.actormesh.runtime.view;
 
 import io.actormesh.runtime.access.CallOrigin;
 import io.actormesh.runtime.access.StoredDataAccess;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.policy.OperationNames;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -51,9 +50,8 @@ public final class LocalViews {
   public record Environment(
       Supplier<StateDatabase> database,
       Consumers consumers,
-      Ticker ticker,
+      Timers timers,
       InstantSource clock,
-      BiConsumer<Duration, Runnable> timer,
       Executor blocking,
       Executor callbacks,
       int queryThreads) {}
@@ -139,9 +137,11 @@ public final class LocalViews {
     if (builds.length == 0) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    return CompletableFuture.allOf(builds)
-        .thenApply(all -> Done.getInstance())
-        .completeOnTimeout(Done.getInstance(), MAX_STARTUP_WAIT.toSeconds(), TimeUnit.SECONDS)
+    CompletableFuture<Done> built =
+        CompletableFuture.allOf(builds).thenApply(all -> Done.getInstance());
+    return environment
+        .timers()
+        .completeOnTimeout(built, Done.getInstance(), MAX_STARTUP_WAIT)
         .thenApplyAsync(done -> done, environment.blocking());
   }
 

@@ -122,8 +122,8 @@ final class ViewMonitor {
     Duration longer = interval.plus(interval.dividedBy(4));
     Duration next = settled.isDone() && state.status() == ViewStatus.READY ? MAX_INTERVAL : longer;
     environment
-        .timer()
-        .accept(
+        .timers()
+        .schedule(
             interval,
             () -> {
               if (!stopped) {

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ final class ViewReads {
   ViewReads(LocalViews.Environment environment, Executor threads) {
     this.environment = environment;
     this.threads = threads;
-    this.nextLogNanos = environment.ticker().nowNanos();
+    this.nextLogNanos = environment.timers().nowNanos();
   }
 
   /**
@@ -60,7 +59,7 @@ final class ViewReads {
   <T> CompletionStage<T> run(
       ViewTable table, Duration maxWait, Function<Duration, Optional<T>> attempt) {
     SharedLimit limit = maxWait.isZero() ? plainReads : awaitingReads;
-    long now = environment.ticker().nowNanos();
+    long now = environment.timers().nowNanos();
     Share share = limit.tryAcquire(Claimant.of(table.toString(), "", null), 1, now);
     if (share == null) {
       return CompletableFuture.failedFuture(
@@ -76,8 +75,9 @@ final class ViewReads {
     CompletableFuture<T> outcome = new CompletableFuture<>();
     CompletableFuture<T> result = new CompletableFuture<>();
     var unused =
-        outcome
-            .orTimeout(maxWait.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
+        environment
+            .timers()
+            .orTimeout(outcome, maxWait.plus(TIMEOUT))
             .whenComplete(
                 (value, failure) -> {
                   share.release(1);
@@ -102,7 +102,7 @@ final class ViewReads {
       return;
     }
     try {
-      long elapsedNanos = environment.ticker().nowNanos() - startNanos;
+      long elapsedNanos = environment.timers().nowNanos() - startNanos;
       Optional<T> value = attempt.apply(Duration.ofNanos(elapsedNanos));
       if (value.isPresent()) {
         outcome.complete(value.get());
@@ -110,8 +110,8 @@ final class ViewReads {
       }
       long delayNanos = Math.max(MIN_POLL_NANOS, Math.min(MAX_POLL_NANOS, elapsedNanos / 4));
       environment
-          .timer()
-          .accept(Duration.ofNanos(delayNanos), () -> submit(attempt, startNanos, outcome));
+          .timers()
+          .schedule(Duration.ofNanos(delayNanos), () -> submit(attempt, startNanos, outcome));
     } catch (Throwable e) {
       outcome.completeExceptionally(e);
     }
@@ -141,7 +141,7 @@ final class ViewReads {
     if (!(failure instanceof StoreUnavailableException)) {
       return failure;
     }
-    long now = environment.ticker().nowNanos();
+    long now = environment.timers().nowNanos();
     if (now - nextLogNanos >= 0) {
       nextLogNanos = now + LOG_INTERVAL_NANOS;
       LOG.warn("A query of {} failed. {}", table, failure.getMessage());

@@ -10,6 +10,7 @@ import io.actormesh.runtime.keyed.KeyedSettings;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -396,7 +397,8 @@ class SupervisionTest {
 
   private static PartitionOwnership ownership() {
     PartitionOwnership ownership =
-        new PartitionOwnership("id", new KeyedSettings(1, DEADLINE, 100, 100), () -> true, false);
+        new PartitionOwnership(
+            "id", new KeyedSettings(1, DEADLINE, 100, 100), () -> true, false, Timers.system());
     ownership.hold(0);
     return ownership;
   }

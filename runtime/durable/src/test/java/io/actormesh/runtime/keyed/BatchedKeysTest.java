@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +65,8 @@ class BatchedKeysTest {
   @Test
   void sweepResumesOtherKeysWhenOneKeyBlocks() throws InterruptedException {
     KeyedSettings settings = new KeyedSettings(1, Duration.ofHours(1), 10, 10);
-    PartitionOwnership ownership = new PartitionOwnership("id", settings, () -> true, false);
+    PartitionOwnership ownership =
+        new PartitionOwnership("id", settings, () -> true, false, Timers.system());
     ownership.hold(0);
     KeyedActors.host(mesh.host, CONTRACT, ownership, this::echo, null).toCompletableFuture().join();
     assertThat(say("other").awaitReply()).isEqualTo("other");

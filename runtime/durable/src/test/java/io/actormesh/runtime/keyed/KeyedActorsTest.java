@@ -8,6 +8,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +63,8 @@ class KeyedActorsTest {
           "id",
           new KeyedSettings(PARTITIONS, Duration.ofMillis(300), 3, 4),
           () -> holdsLease.get() && lapsedChecks.getAndUpdate(left -> Math.max(0, left - 1)) == 0,
-          false);
+          false,
+          Timers.system());
 
   @BeforeEach
   void serve() {

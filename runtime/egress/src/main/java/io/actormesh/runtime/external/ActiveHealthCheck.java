@@ -1,9 +1,9 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ final class ActiveHealthCheck {
   private final String name;
   private final HealthProbe probe;
   private final Supplier<ServicePolicy.Health> schedule;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
   private final Runnable changeListener;
   private volatile boolean pending = true;
   private volatile @Nullable String failure;
@@ -35,17 +35,17 @@ final class ActiveHealthCheck {
       String name,
       HealthProbe probe,
       Supplier<ServicePolicy.Health> schedule,
-      BiConsumer<Duration, Runnable> timer,
+      Timers timers,
       Runnable changeListener) {
     this.name = name;
     this.probe = probe;
     this.schedule = schedule;
-    this.timer = timer;
+    this.timers = timers;
     this.changeListener = changeListener;
   }
 
   void start() {
-    timer.accept(Duration.ZERO, this::run);
+    timers.schedule(Duration.ZERO, this::run);
   }
 
   void stop() {
@@ -67,7 +67,7 @@ final class ActiveHealthCheck {
     }
     Duration timeout = schedule.get().timeout();
     CompletableFuture<HealthProbe.Result> result = probe.run();
-    timer.accept(
+    timers.schedule(
         timeout,
         () ->
             result.complete(
@@ -95,6 +95,6 @@ final class ActiveHealthCheck {
         LOG.info("Endpoint {} is healthy again", name);
       }
     }
-    timer.accept(settings.interval(), this::run);
+    timers.schedule(settings.interval(), this::run);
   }
 }

@@ -1,16 +1,14 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +31,8 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
   private final InstanceSource source;
   private final Consumer<List<ExternalInstance>> listener;
   private final boolean configured;
-  private final Ticker ticker;
   private final LookupSchedule schedule;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
   private volatile boolean pending = true;
   private volatile long firstResultNanos;
   private volatile @Nullable String failure;
@@ -55,16 +52,14 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
       InstanceSource source,
       Consumer<List<ExternalInstance>> listener,
       boolean configured,
-      Ticker ticker,
       RandomGenerator random,
-      BiConsumer<Duration, Runnable> timer) {
+      Timers timers) {
     this.schedule = new LookupSchedule(settings.lookupInterval(), random);
     this.settings = settings;
     this.source = source;
     this.listener = listener;
     this.configured = configured;
-    this.ticker = ticker;
-    this.timer = timer;
+    this.timers = timers;
   }
 
   void start() {
@@ -83,12 +78,12 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
       used = false;
       lookUp();
     } else {
-      timer.accept(settings.lookupInterval(), this::poll);
+      timers.schedule(settings.lookupInterval(), this::poll);
     }
   }
 
   private void lookUp() {
-    long startNanos = ticker.nowNanos();
+    long startNanos = timers.nowNanos();
     CompletionStage<List<ExternalInstance>> lookup;
     try {
       lookup = source.lookUp();
@@ -96,10 +91,8 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
       lookup = CompletableFuture.failedFuture(e);
     }
     var unused =
-        lookup
-            .toCompletableFuture()
-            .copy()
-            .orTimeout(MAX_LOOKUP_TIME.toMillis(), TimeUnit.MILLISECONDS)
+        timers
+            .orTimeout(lookup.toCompletableFuture().copy(), MAX_LOOKUP_TIME)
             .thenApply(this::publish)
             .whenComplete(
                 (changed, thrown) ->
@@ -109,7 +102,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
                             ? schedule.afterResult(
                                 source.isWatching(),
                                 changed,
-                                Duration.ofNanos(ticker.nowNanos() - startNanos))
+                                Duration.ofNanos(timers.nowNanos() - startNanos))
                             : schedule.afterFailure(
                                 thrown.getCause() instanceof MembershipException known
                                     ? known.retryAfter()
@@ -131,7 +124,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
 
     failure = thrown == null ? null : describe(thrown);
     if (pending) {
-      firstResultNanos = ticker.nowNanos();
+      firstResultNanos = timers.nowNanos();
       pending = false;
     }
     if (closed) {
@@ -148,7 +141,7 @@ final class DiscoveryPoller implements ExternalDestination.Discovery {
     }
     degraded = !problems.isEmpty();
     if (settings.endpoints().isEmpty()) {
-      timer.accept(delay, this::poll);
+      timers.schedule(delay, this::poll);
     }
   }
 

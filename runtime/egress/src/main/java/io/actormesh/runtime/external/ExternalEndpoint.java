@@ -89,7 +89,7 @@ final class ExternalEndpoint {
                 grpc,
                 webSockets,
                 environment.loops(),
-                environment.ticker(),
+                environment.timers(),
                 environment.callbacks()));
   }
 
@@ -118,7 +118,7 @@ final class ExternalEndpoint {
     if (probe != null) {
       String name = httpSettings.address() + " of " + settings.service();
       ActiveHealthCheck check =
-          new ActiveHealthCheck(name, probe, schedule, environment.timer(), changeListener);
+          new ActiveHealthCheck(name, probe, schedule, environment.timers(), changeListener);
       healthCheck = check;
       check.start();
     }
@@ -200,7 +200,7 @@ final class ExternalEndpoint {
           settings.service(),
           failure.getMessage());
       if (reconnecting.compareAndSet(false, true)) {
-        environment.timer().accept(RECONNECT_INTERVAL, () -> reconnect(isGrpc));
+        environment.timers().schedule(RECONNECT_INTERVAL, () -> reconnect(isGrpc));
       }
     }
   }
@@ -221,7 +221,7 @@ final class ExternalEndpoint {
                     // reported.
                     onConnectResult(null, isGrpc);
                   }
-                  environment.timer().accept(RECONNECT_INTERVAL, () -> reconnect(isGrpc));
+                  environment.timers().schedule(RECONNECT_INTERVAL, () -> reconnect(isGrpc));
                 });
   }
 

@@ -173,9 +173,8 @@ public final class Externals implements AutoCloseable {
             source,
             endpoints::update,
             external.root().containsKey(name),
-            environment.ticker(),
             environment.random(),
-            environment.timer());
+            environment.timers());
     ExternalCalls calls =
         new ExternalCalls(
             new ExternalDestination(

@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.discovery.Discovery;
@@ -43,7 +42,7 @@ final class InstanceSources {
     if (settings.discovery().equals(DiscoveredNodes.DNS)) {
       ResolverSettings resolver = ResolverSettings.of(config().getConfig("pekko.io.dns.async-dns"));
       return new DnsSource(
-          new NameServers(resolver, environment.loops()), resolver, settings, environment.ticker());
+          new NameServers(resolver, environment.loops()), resolver, settings, environment.timers());
     }
     // An application's own Pekko discovery method takes precedence over the built-in name.
     if (settings.discovery().equals(KUBERNETES)
@@ -59,11 +58,11 @@ final class InstanceSources {
     }
     ServiceDiscovery discovery = Discovery.get(system).loadServiceDiscovery(settings.discovery());
     return () ->
-        discovery
-            .lookup(settings.lookup(), LOOKUP_TIMEOUT)
-            .toCompletableFuture()
-            .copy()
-            .orTimeout(2 * LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        environment
+            .timers()
+            .orTimeout(
+                discovery.lookup(settings.lookup(), LOOKUP_TIMEOUT).toCompletableFuture().copy(),
+                LOOKUP_TIMEOUT.multipliedBy(2))
             .thenApply(
                 resolved ->
                     resolved.getAddresses().stream()

@@ -3,9 +3,8 @@ package io.actormesh.runtime.external;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -13,25 +12,25 @@ class ActiveHealthCheckTest {
 
   @Test
   void firstProbeThatTimesOutDoesNotExcludeEndpoint() {
-    Queue<Runnable> timers = new ArrayDeque<>();
+    VirtualTime time = new VirtualTime();
     Duration second = Duration.ofSeconds(1);
     ActiveHealthCheck check =
         new ActiveHealthCheck(
             "billing",
             CompletableFuture::new,
             () -> new ServicePolicy.Health(second, second, 2, 2),
-            (delay, task) -> timers.add(task),
+            time,
             () -> {});
     check.start();
 
     // Each probe takes two timers: one starts it, and one times it out.
-    timers.remove().run();
-    timers.remove().run();
+    time.runNext();
+    time.runNext();
     assertThat(check.failure()).isNull();
     assertThat(check.isPending()).isTrue();
 
-    timers.remove().run();
-    timers.remove().run();
+    time.runNext();
+    time.runNext();
     assertThat(check.failure()).contains("no response within 1000 ms");
   }
 }

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.config.HostPort;
+import io.actormesh.test.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -21,8 +20,7 @@ class DiscoveryPollerTest {
   private static final List<ExternalInstance> FOUND =
       List.of(ExternalInstance.of(new HostPort("127.0.0.1", 80), "billing", Map.of()));
 
-  private final List<Duration> delays = new ArrayList<>();
-  private final Queue<Runnable> timers = new ArrayDeque<>();
+  private final VirtualTime time = VirtualTime.startingAt(100);
   private final List<List<ExternalInstance>> updates = new ArrayList<>();
   private CompletableFuture<List<ExternalInstance>> result = new CompletableFuture<>();
 
@@ -31,16 +29,7 @@ class DiscoveryPollerTest {
         ExternalSettings.of(ConfigFactory.load().getConfig("actormesh.external"), "billing");
     DiscoveryPoller poller =
         new DiscoveryPoller(
-            settings,
-            () -> result,
-            updates::add,
-            configured,
-            () -> 100,
-            new SplittableRandom(1),
-            (delay, task) -> {
-              delays.add(delay);
-              timers.add(task);
-            });
+            settings, () -> result, updates::add, configured, new SplittableRandom(1), time);
     poller.start();
     return poller;
   }
@@ -53,13 +42,13 @@ class DiscoveryPollerTest {
     assertThat(poller.wasPendingAt(200)).isFalse();
 
     result = CompletableFuture.failedFuture(new IOException("no name server"));
-    timers.remove().run();
+    time.runNext();
     assertThat(updates).containsExactly(FOUND);
     assertThat(poller.warning().orElseThrow())
         .contains("billing", "last known instances", "no name server");
 
     result = CompletableFuture.completedFuture(List.of());
-    timers.remove().run();
+    time.runNext();
     assertThat(updates).hasSize(2);
     assertThat(poller.warning()).isEmpty();
   }
@@ -70,11 +59,11 @@ class DiscoveryPollerTest {
     DiscoveryPoller poller = start(false);
     result = CompletableFuture.completedFuture(List.of());
 
-    timers.remove().run();
+    time.runNext();
     assertThat(updates).hasSize(1);
 
     poller.markUsed();
-    timers.remove().run();
+    time.runNext();
     assertThat(updates).hasSize(2);
   }
 
@@ -82,8 +71,9 @@ class DiscoveryPollerTest {
   void failuresBackOffUntilALookupSucceeds() {
     result.completeExceptionally(new IOException("refused"));
     start(true);
-    for (int i = 0; i < 5; i++) {
-      timers.remove().run();
+    List<Duration> delays = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      delays.add(runNextLookup());
     }
     assertThat(delays)
         .zipSatisfy(
@@ -91,8 +81,27 @@ class DiscoveryPollerTest {
             (delay, millis) -> assertThat(delay.toMillis()).isBetween(millis, millis * 3 / 2));
 
     result = CompletableFuture.completedFuture(FOUND);
-    timers.remove().run();
-    assertThat(delays).endsWith(Duration.ofSeconds(1));
+    time.runNext();
+    assertThat(runNextLookup()).hasSeconds(1);
+  }
+
+  @Test
+  void lookupThatNeverCompletesFailsAndIsRepeated() {
+    DiscoveryPoller poller = start(true);
+
+    time.runNext();
+    assertThat(poller.warning()).isPresent();
+
+    result = CompletableFuture.completedFuture(FOUND);
+    time.runNext();
+    assertThat(updates).containsExactly(FOUND);
+  }
+
+  /** Runs the next lookup, and returns the delay before it. */
+  private Duration runNextLookup() {
+    long startNanos = time.nowNanos();
+    time.runNext();
+    return Duration.ofNanos(time.nowNanos() - startNanos);
   }
 
   @Test

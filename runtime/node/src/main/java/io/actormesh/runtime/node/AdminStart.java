@@ -137,7 +137,7 @@ final class AdminStart implements AdminPort {
         node.system(),
         () ->
             node.clients().recentFailures().stream()
-                .map(call -> FailureReport.of(node.name(), call, node.ticker().nowNanos()))
+                .map(call -> FailureReport.of(node.name(), call, node.timers().nowNanos()))
                 .toList(),
         this::peers);
   }

@@ -62,10 +62,10 @@ final class CallFeature implements Feature {
     node.externals().start();
     Supplier<RegistrySnapshot> registry = node.registry()::snapshot;
     Runnable onMembersChanged =
-        QuotaExchange.start(node.system(), registry, node.quotas(), node.ticker());
+        QuotaExchange.start(node.system(), registry, node.quotas(), node.timers());
     var unused = node.registry().subscribe(snapshot -> onMembersChanged.run());
     node.outliers()
-        .onChange(EvidenceExchange.start(node.system(), registry, node.evidence(), node.ticker()));
+        .onChange(EvidenceExchange.start(node.system(), registry, node.evidence(), node.timers()));
     hooks.warnings("limits", node.metrics().limitHolders()::warnings);
     hooks.warnings("external", node.externals()::warnings);
     hooks.warnings("remote-clusters", node.remoteClusters()::warnings);

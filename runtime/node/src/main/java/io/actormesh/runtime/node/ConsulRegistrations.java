@@ -9,6 +9,7 @@ import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.time.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -141,12 +141,14 @@ final class ConsulRegistrations {
     if (registrations.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.allOf(
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(
             registrations.stream()
                 .map(action)
                 .map(CompletionStage::toCompletableFuture)
-                .toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, settings.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                .toArray(CompletableFuture<?>[]::new));
+    return Timers.system()
+        .completeOnTimeout(all, null, settings.timeout())
         .whenCompleteAsync((done, failure) -> {}, executor);
   }
 

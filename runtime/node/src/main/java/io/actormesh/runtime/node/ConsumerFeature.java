@@ -64,7 +64,7 @@ final class ConsumerFeature implements Feature {
               consumers::anyKnown,
               node.registry()::snapshot,
               NodeSystem.clock(),
-              node.durable().node.timer());
+              node.durable().node.timers());
       hooks.metric(MetricSource.CONSUMER_BACKLOGS, metrics::backlogs);
       hooks.metric(MetricSource.CONSUMER_DELIVERIES, metrics::deliveries);
       metrics.schedule();

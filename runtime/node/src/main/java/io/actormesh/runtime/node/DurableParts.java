@@ -61,7 +61,7 @@ final class DurableParts {
             plan.application(),
             plan.state(),
             services,
-            system::schedule,
+            system.timers,
             leaving);
     persistence =
         new NodePersistence(
@@ -75,10 +75,9 @@ final class DurableParts {
             services,
             network.membership.registry(),
             new DeliveryEnvironment(
-                system.ticker,
+                system.timers,
                 NodeSystem.clock(),
                 system.random,
-                system::schedule,
                 system.telemetry.tracing(),
                 actors.dynamicAccess().classLoader()));
     views =
@@ -88,9 +87,8 @@ final class DurableParts {
             new LocalViews.Environment(
                 this::database,
                 consumers,
-                system.ticker,
+                system.timers,
                 NodeSystem.clock(),
-                system::schedule,
                 node.blocking(),
                 system.callbacks.executor(),
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));

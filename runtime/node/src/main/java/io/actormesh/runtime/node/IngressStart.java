@@ -44,13 +44,13 @@ final class IngressStart {
             node.name(),
             CallGateway.of(node.clients(), () -> isReady(node)),
             IngressObserver.into(node.metrics()),
-            node.ticker(),
+            node.timers(),
             InstantSource.system(),
             node.random(),
             new PropagatedHeaders(plan.settings(), plan.policies()),
             service -> plan.policies().of(service).current().traffic().session(),
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
-            node.telemetry().requests(node.ticker()));
+            node.telemetry().requests(node.timers()));
     Optional<ClusterIngress> clusters = clusterIngress(node);
     List<IngressExtension> extensions = new ArrayList<>(clusters.stream().toList());
     extensions.add(new ProxyExtension(plan.settings().ingress().proxy(), node.externals()::calls));
@@ -159,6 +159,6 @@ final class IngressStart {
             remote.exported(),
             service -> ExportState.of(node.endpoints().route(service)),
             node.plan().policies());
-    return Optional.of(new ClusterIngress(exports, InstantSource.system(), node.ticker()));
+    return Optional.of(new ClusterIngress(exports, InstantSource.system(), node.timers()));
   }
 }

@@ -3,12 +3,9 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.node.NodeState.Phase;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -24,18 +21,6 @@ import org.slf4j.LoggerFactory;
 final class Lifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
-
-  /**
-   * The minimum timeout of each drain step, which applies even if earlier steps have used up the
-   * drain timeout.
-   */
-  private static final long MIN_STEP_TIMEOUT_NANOS = 1_000_000_000;
-
-  /**
-   * The drain timeout of a node that was removed from the cluster. It is short because the other
-   * nodes stopped routing calls to this node well before its removal.
-   */
-  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(1);
 
   /** The shutdown reason of a regular drain. */
   private enum Reason implements CoordinatedShutdown.Reason {
@@ -60,7 +45,7 @@ final class Lifecycle {
 
   private final NodeParts parts;
   private final NodeState state;
-  private final FeatureHooks hooks;
+  private final DrainSequence sequence;
   private final ConsulRegistrations registrations;
   private final StartedParts started;
   private final AtomicBoolean drainRequested = new AtomicBoolean();
@@ -69,7 +54,11 @@ final class Lifecycle {
   Lifecycle(NodeParts parts, FeatureHooks hooks, ConsulRegistrations registrations) {
     this.parts = parts;
     this.state = parts.state();
-    this.hooks = hooks;
+    this.sequence =
+        new DrainSequence(
+            new NodeDrainSteps(parts, hooks, registrations),
+            parts.timers(),
+            parts.settings().drain().timeout());
     this.registrations = registrations;
     this.started = hooks.started;
   }
@@ -206,10 +195,6 @@ final class Lifecycle {
         .isPresent();
   }
 
-  /**
-   * Stops a node that was removed from the cluster. The other nodes no longer communicate with this
-   * node, so all drain steps that wait for their response are skipped.
-   */
   private CompletionStage<Done> stopAfterRemoval() {
     ExitLogLine.logAfter(
         "Node "
@@ -218,85 +203,21 @@ final class Lifecycle {
             + parts.membership().describeLostConnections(),
         terminated);
     LOG.warn("Node {} is shutting down because it was removed from the cluster", parts.name());
-    hooks.removals.forEach(Runnable::run);
-    parts.clients().close();
-    CompletableFuture<?> all =
-        CompletableFuture.allOf(
-            withIngress(ingress -> ingress.terminate(REMOVAL_TIMEOUT)).toCompletableFuture(),
-            parts.host().drain(REMOVAL_TIMEOUT).toCompletableFuture(),
-            registrations.deregisterAll().toCompletableFuture(),
-            parts.telemetry().flush().toCompletableFuture());
-    return all.completeOnTimeout(null, 2 * REMOVAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(ignored -> Done.getInstance());
+    return sequence.stopAfterRemoval().thenApply(ignored -> Done.getInstance());
   }
 
-  /**
-   * Drains the node. The order of the steps matters, because each step relies on components that a
-   * later step shuts down.
-   */
   private CompletionStage<Done> drain() {
-    long startNanos = parts.ticker().nowNanos();
     LOG.info("Node {} is draining and accepts no new calls", parts.name());
-    // First, notify the peers so that they stop routing calls to this node. The node keeps serving
-    // calls until all peers have confirmed.
-    return parts
-        .membership()
+    return sequence
         .drain()
-        // At the same time, enable maintenance mode in Consul, so that external clients stop using
-        // this node's ingress.
-        .thenCombine(registrations.drain(), (confirmed, ignored) -> confirmed)
-        // Next, signal HTTP clients to close their connections. The ingress still serves all
-        // requests.
-        .thenCompose(confirmed -> withIngress(IngressPort::drain))
-        .thenCompose(ignored -> completeInFlight())
-        // Send GOAWAY to the peers that are still connected, to announce that no further calls will
-        // be served.
-        .thenCompose(drained -> parts.transport().drain())
-        // Deregister from Consul while the node is still running.
-        .thenCompose(ignored -> registrations.deregisterAll())
-        // The node produces no more spans or access log entries, so flush them before the process
-        // exits.
-        .thenCompose(ignored -> parts.telemetry().flush())
         .thenApply(
-            ignored -> {
-              long millis = (parts.ticker().nowNanos() - startNanos) / 1_000_000;
-              LOG.info("Node {} drained in {} ms and is leaving the cluster", parts.name(), millis);
+            elapsed -> {
+              LOG.info(
+                  "Node {} drained in {} ms and is leaving the cluster",
+                  parts.name(),
+                  elapsed.toMillis());
               return Done.getInstance();
             });
-  }
-
-  /**
-   * Waits for in-flight HTTP requests and calls to complete, and hands off keyed and singleton
-   * services. All steps share a single deadline, so that the configured drain timeout bounds their
-   * total duration.
-   */
-  private CompletionStage<Void> completeInFlight() {
-    long deadlineNanos = parts.ticker().nowNanos() + parts.settings().drain().timeout().toNanos();
-    // Drain streams concurrently with the ingress, because a streaming HTTP request completes only
-    // when its stream is closed.
-    CompletionStage<Void> streams = parts.host().drainStreams(remaining(deadlineNanos));
-    CompletionStage<Done> steps =
-        withIngress(ingress -> ingress.terminate(remaining(deadlineNanos)))
-            .thenCombine(streams, (closed, ignored) -> closed);
-    for (var drain : hooks.drains) {
-      steps = steps.thenCompose(done -> drain.apply(remaining(deadlineNanos)));
-    }
-    // Finally, drain the hosted instances. Calls in progress run to completion, and queued calls
-    // are
-    // rejected so that their callers retry them on other nodes.
-    return steps
-        .thenCompose(done -> parts.host().drain(remaining(deadlineNanos)))
-        .thenRun(parts.durable().keyed::onDrained);
-  }
-
-  private Duration remaining(long deadlineNanos) {
-    return Duration.ofNanos(
-        Math.max(MIN_STEP_TIMEOUT_NANOS, deadlineNanos - parts.ticker().nowNanos()));
-  }
-
-  private CompletionStage<Done> withIngress(Function<IngressPort, CompletionStage<Done>> step) {
-    Optional<IngressPort> ingress = parts.ports().ingress();
-    return ingress.map(step).orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
   }
 
   private Done onDrainFailed(Throwable failure) {

@@ -13,6 +13,7 @@ import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.IngressRoutes;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.warmup.ClassPreloader;
 import io.opentelemetry.api.OpenTelemetry;
@@ -414,7 +415,7 @@ public final class MeshNodeBuilder {
               httpRoutes,
               checks,
               openTelemetry);
-      return NodeStart.start(plan, new StartedParts(observer));
+      return NodeStart.start(plan, new StartedParts(Timers.system(), observer));
     } finally {
       // Preloading is no longer useful, because the synchronous part of startup has either
       // completed or failed.

@@ -18,7 +18,7 @@ record NodeHistory(MeshTimeline events, FailureReports reports) implements MeshH
             events.update(
                 node.membership().view(),
                 node.membership().registry().snapshot(),
-                node.toInstant(node.ticker().nowNanos()));
+                node.toInstant(node.timers().nowNanos()));
     var unusedMembers = node.membership().subscribe(view -> update.run());
     var unusedEntries = node.membership().registry().subscribe(snapshot -> update.run());
     return new NodeHistory(events, reports);

@@ -94,7 +94,7 @@ final class NodeMeshView implements MeshView {
 
   @Override
   public Instant now() {
-    return node.toInstant(node.ticker().nowNanos());
+    return node.toInstant(node.timers().nowNanos());
   }
 
   @Override
@@ -105,7 +105,7 @@ final class NodeMeshView implements MeshView {
 
   private Map<String, Object> view(MirroredCall call) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("secondsAgo", (node.ticker().nowNanos() - call.atNanos()) / 1_000_000_000);
+    fields.put("secondsAgo", (node.timers().nowNanos() - call.atNanos()) / 1_000_000_000);
     fields.put("operation", call.operation());
     fields.put("endpoint", call.endpoint());
     fields.put("group", call.group());
@@ -136,7 +136,7 @@ final class NodeMeshView implements MeshView {
         external == null ? node.plan().policies().of(service).current() : external.policy();
     HypotheticalCall call =
         new HypotheticalCall(
-            node.ticker().nowNanos(), attributes, node.groups(), policy.balance().key());
+            node.timers().nowNanos(), attributes, node.groups(), policy.balance().key());
     String operation = call.operation();
     ServiceRoute route = node.endpoints().displayedRoute(service);
     OperationPolicy operationPolicy =
@@ -181,7 +181,7 @@ final class NodeMeshView implements MeshView {
   }
 
   private boolean isInPanicMode(String service) {
-    return node.endpoints().displayedRoute(service).isInPanicMode(node.ticker().nowNanos());
+    return node.endpoints().displayedRoute(service).isInPanicMode(node.timers().nowNanos());
   }
 
   /**
@@ -193,7 +193,7 @@ final class NodeMeshView implements MeshView {
       return Optional.empty();
     }
     String version = node.settings().node().version();
-    Instant since = node.toInstant(node.ticker().nowNanos());
+    Instant since = node.toInstant(node.timers().nowNanos());
     return Optional.of(new Member(node.id(), MemberStatus.JOINING, true, since, version, Set.of()));
   }
 

@@ -75,7 +75,7 @@ final class NodeNetwork {
                 node.config.link(() -> self(node), node.tls),
                 new LinkEnvironment(
                     node.loops,
-                    node.ticker,
+                    node.timers,
                     node.random,
                     events,
                     linkMetrics,
@@ -92,25 +92,25 @@ final class NodeNetwork {
             descriptor(node, transport, 0, 0),
             node.config.membership(NodeSystem.clock(), node.callbacks.executor()));
     membershipRef.set(membership);
-    this.outliers = new EjectedEndpoints(node.random, node.ticker);
+    this.outliers = new EjectedEndpoints(node.random, node.timers);
     this.endpoints =
         new EndpointDirectory(
             membership.registry().snapshot(),
             new Balancers(node.random),
             outliers::newDetector,
             service -> plan.policies().of(service).current().route(plan.policies().groups()),
-            node.ticker::nowNanos);
+            node.timers::nowNanos);
     plan.policies().onChange(endpoints::reconfigure);
     this.remoteClusters = new NodeRemoteClusters(plan, node, endpoints, accessGate, started);
     this.evidence = new CallerEvidence(endpoints);
     this.authorization = new HostingAuthorization(endpoints, node.callbacks.executor());
     this.links =
         new LinkDirectory(
-            new LocalLink(host, node.ticker),
-            new LocalLink(host, node.ticker),
+            new LocalLink(host, node.timers),
+            new LocalLink(host, node.timers),
             transport,
             endpoints,
-            node.ticker);
+            node.timers);
     events.setReceivers(links, outliers, authorization);
     this.controller =
         PolicyController.start(
@@ -125,7 +125,7 @@ final class NodeNetwork {
   private static Host host(NodePlan plan, NodeSystem node, AccessGate accessGate) {
     return new Host(
         node.actors,
-        node.ticker,
+        node.timers,
         plan.policies(),
         node.dispatchers,
         new HostMetrics(node.metrics),

@@ -9,7 +9,6 @@ import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.router.cluster.CallerEvidence;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.access.StoredDataAccess;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -34,6 +33,7 @@ import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -89,7 +89,7 @@ final class NodeParts {
     this.deploymentWarnings = List.copyOf(warnings);
     this.node = new NodeSystem(plan, started);
     this.network = new NodeNetwork(plan, node, started);
-    this.quotas = new QuotaNode(id().address(), ticker().nowNanos());
+    this.quotas = new QuotaNode(id().address(), timers().nowNanos());
     this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
     this.environment = environment(plan, node, network, quotas, groups);
     this.clients = started.add("clients", CallLayers.clients(environment), Clients::close);
@@ -101,7 +101,7 @@ final class NodeParts {
             List.of(node.callbacks.executor(), clients.completions()));
     this.vitals =
         started.addSync(
-            "vitals", StopPhase.MONITOR, new NodeVitals(ticker(), pools), NodeVitals::close);
+            "vitals", StopPhase.MONITOR, new NodeVitals(timers(), pools), NodeVitals::close);
     this.externals =
         started.add("external services", externals(plan, node, network, clients), Externals::close);
     this.durable =
@@ -114,14 +114,14 @@ final class NodeParts {
             this::entities,
             durable.views,
             new StoredDataAccess(network.accessGate, plan.policies()));
-    var threads = new HealthThreads(durable.node.blocking(), node::schedule, random());
+    var threads = new HealthThreads(durable.node.blocking(), node.timers, random());
     this.health =
         started.add(
             "health checks",
             new HostedHealth(plan, host(), registry(), threads),
             HostedHealth::close);
     this.singletons =
-        new SingletonServices(system(), plan, host(), membership(), nodeClients, health);
+        new SingletonServices(system(), plan, host(), membership(), nodeClients, health, timers());
     this.hosting =
         new ServiceHosting(
             plan, host(), registry(), nodeClients, singletons, durable, health, state::isLeaving);
@@ -135,10 +135,9 @@ final class NodeParts {
         plan.application().getConfig("actormesh.external"),
         new ExternalEnvironment(
             node.loops,
-            new HttpTransport(node.loops, node.ticker, blocking),
-            node.ticker,
+            new HttpTransport(node.loops, node.timers, blocking),
+            node.timers,
             node.random,
-            node::schedule,
             node.callbacks.executor(),
             clients,
             network.endpoints,
@@ -151,9 +150,8 @@ final class NodeParts {
     return new ClientEnvironment(
         new ClientEnvironment.Node(
             node.name,
-            node.ticker,
+            node.timers,
             node.random,
-            node::schedule,
             plan.settings().node().faults(),
             groups,
             HedgeTimer.on(node.loops)),
@@ -218,11 +216,11 @@ final class NodeParts {
     return node.id;
   }
 
-  Ticker ticker() {
-    return node.ticker;
+  Timers timers() {
+    return node.timers;
   }
 
-  /** Converts a {@link Ticker} reading, in nanoseconds, to wall-clock time. */
+  /** Converts a reading of the {@link #timers}, in nanoseconds, to wall-clock time. */
   Instant toInstant(long nanos) {
     return node.toInstant(nanos);
   }

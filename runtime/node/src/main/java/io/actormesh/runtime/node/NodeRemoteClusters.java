@@ -32,9 +32,9 @@ final class NodeRemoteClusters {
     Executor blocking = node.actors.dispatchers().lookup(DispatcherSelector.blocking());
     RemoteEnvironment environment =
         new RemoteEnvironment(
-            new HttpTransport(node.loops, node.ticker, blocking),
+            new HttpTransport(node.loops, node.timers, blocking),
             node.loops,
-            node.ticker,
+            node.timers,
             policies,
             access,
             node.config.subscribeTimeout());

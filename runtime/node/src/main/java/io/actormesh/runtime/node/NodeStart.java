@@ -8,13 +8,12 @@ import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -136,10 +135,7 @@ final class NodeStart {
   }
 
   static <T> CompletionStage<T> withBindTimeout(CompletionStage<T> opened) {
-    return opened
-        .thenApply(Function.identity())
-        .toCompletableFuture()
-        .orTimeout(BIND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    return Timers.system().orTimeout(opened.toCompletableFuture().copy(), BIND_TIMEOUT);
   }
 
   /**

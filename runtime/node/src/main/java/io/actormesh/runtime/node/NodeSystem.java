@@ -19,6 +19,7 @@ import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,7 +31,6 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +48,12 @@ final class NodeSystem {
 
   final NodeSettings settings;
   final NodeConfig config;
-  final Ticker ticker = Ticker.system();
   final RandomGenerator random = new ThreadSafeRandom();
   final CallTap tap;
   final CallbackExecutor callbacks;
   final LinkLoops loops;
   final ActorSystem<Void> actors;
+  final Timers timers;
   final NodeId id;
   final String name;
   final CallMetrics metrics;
@@ -94,11 +94,12 @@ final class NodeSystem {
             StopPhase.ACTOR_SYSTEM,
             IndexedProperties.hideDuring(config.system(), () -> create(plan, config)),
             NodeSystem::terminate);
+    this.timers = Timers.of(actors);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
     this.metrics =
         new CallMetrics(
-            ticker,
+            timers,
             new TelemetrySettings(
                 settings.telemetry().maxEdges(), TelemetrySettings.DEFAULTS.retention()));
     this.exporter =
@@ -107,7 +108,7 @@ final class NodeSystem {
     this.dispatchers =
         started.add(
             "dispatchers",
-            new HostDispatchers(actors, loops.all(), ticker, config.blockingThreshold()),
+            new HostDispatchers(actors, loops.all(), timers, config.blockingThreshold()),
             HostDispatchers::close);
     this.streams = new StreamRunner(actors, HostDispatchers.POOL);
     this.references = new ActorReferences(actors);
@@ -156,24 +157,7 @@ final class NodeSystem {
 
   /** Converts a {@link Ticker} reading, in nanoseconds, to wall-clock time. */
   Instant toInstant(long nanos) {
-    return clock().instant().minusNanos(ticker.nowNanos() - nanos);
-  }
-
-  /**
-   * Schedules a task on Pekko's internal dispatcher, so that the timers of pending calls fire even
-   * if the application's thread pools are starved.
-   */
-  void schedule(Duration delay, Runnable task) {
-    DispatcherSelector dispatcher =
-        DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
-    try {
-      var unused =
-          actors.scheduler().scheduleOnce(delay, task, actors.dispatchers().lookup(dispatcher));
-    } catch (RuntimeException e) {
-      // The scheduler has stopped because the node is terminating. The task can be dropped, because
-      // the shutdown fails all pending calls.
-      LOG.debug("Failed to schedule a task because the scheduler has stopped: {}", e.toString());
-    }
+    return clock().instant().minusNanos(timers.nowNanos() - nanos);
   }
 
   /** Returns this node's identity as a caller, with the permissions of its certificate. */

@@ -11,6 +11,8 @@ import io.actormesh.runtime.events.topic.TopicHosts;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
 import io.actormesh.runtime.node.TopicDeclarations.Subscriber;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeTopics {
 
   /** The maximum time for which a starting node waits for the registration of its subscriptions. */
-  private static final long REGISTRATION_WAIT_SECONDS = 10;
+  private static final Duration REGISTRATION_WAIT = Duration.ofSeconds(10);
 
   private final List<Topic<?>> topics;
   private final List<Subscriber<?, ?>> subscribers;
@@ -113,12 +114,13 @@ final class NodeTopics {
    */
   CompletionStage<Done> start() {
     hosted.values().forEach(HostedTopic::start);
-    return CompletableFuture.allOf(
-            registrations.stream()
-                .map(registration -> registration.start().toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new))
-        .thenApply(all -> Done.getInstance())
-        .completeOnTimeout(Done.getInstance(), REGISTRATION_WAIT_SECONDS, TimeUnit.SECONDS);
+    CompletableFuture<Done> registered =
+        CompletableFuture.allOf(
+                registrations.stream()
+                    .map(registration -> registration.start().toCompletableFuture())
+                    .toArray(CompletableFuture<?>[]::new))
+            .thenApply(all -> Done.getInstance());
+    return Timers.system().completeOnTimeout(registered, Done.getInstance(), REGISTRATION_WAIT);
   }
 
   /** Returns whether this node has neither a topic nor a subscription. */

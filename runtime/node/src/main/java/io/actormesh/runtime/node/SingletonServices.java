@@ -8,13 +8,13 @@ import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -56,6 +56,7 @@ final class SingletonServices {
   private final Membership membership;
   private final NodeClients clients;
   private final HostedHealth health;
+  private final Timers timers;
   private final MajorityLease lease;
   private final Set<String> candidateServices = ConcurrentHashMap.newKeySet();
   private final Map<String, CompletableFuture<Done>> running = new ConcurrentHashMap<>();
@@ -67,8 +68,10 @@ final class SingletonServices {
       Host host,
       Membership membership,
       NodeClients clients,
-      HostedHealth health) {
+      HostedHealth health,
+      Timers timers) {
     this.health = health;
+    this.timers = timers;
     this.system = system;
     this.plan = plan;
     this.host = host;
@@ -141,8 +144,8 @@ final class SingletonServices {
             .map(Map.Entry::getValue)
             .toArray(CompletableFuture[]::new);
     var unused = membership.leave();
-    return CompletableFuture.allOf(handOffs)
-        .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+    return timers
+        .completeOnTimeout(CompletableFuture.allOf(handOffs), null, timeout)
         .thenApply(
             ignored -> {
               closed = true;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLoggerFactory;
@@ -27,7 +27,8 @@ record StartWithoutLogging(boolean enabled, Executor delayedExecutor, Consumer<S
   static StartWithoutLogging create() {
     return new StartWithoutLogging(
         LoggerFactory.getILoggerFactory() instanceof NOPLoggerFactory,
-        CompletableFuture.delayedExecutor(REPORT_DELAY.toSeconds(), TimeUnit.SECONDS),
+        Timers.system()
+            .delayedExecutor(REPORT_DELAY, new CompletableFuture<Void>().defaultExecutor()),
         StartWithoutLogging::print);
   }
 

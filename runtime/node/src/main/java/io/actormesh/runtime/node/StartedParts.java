@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,6 +61,7 @@ final class StartedParts {
 
   private record Part(String name, StopPhase phase, Supplier<CompletionStage<?>> stop) {}
 
+  private final Timers timers;
   private final Consumer<String> observer;
   private final List<Part> parts = new ArrayList<>();
   private @Nullable CompletableFuture<Done> stopped;
@@ -71,7 +72,8 @@ final class StartedParts {
    * @param observer receives the name of each started component and of each startup step; an
    *     exception thrown by the observer fails startup at that point
    */
-  StartedParts(Consumer<String> observer) {
+  StartedParts(Timers timers, Consumer<String> observer) {
+    this.timers = timers;
     this.observer = observer;
   }
 
@@ -152,7 +154,7 @@ final class StartedParts {
     return all;
   }
 
-  private static void stopNext(Queue<Part> order, CompletableFuture<Done> all) {
+  private void stopNext(Queue<Part> order, CompletableFuture<Done> all) {
     Part part = order.poll();
     if (part == null) {
       all.complete(Done.getInstance());
@@ -161,15 +163,14 @@ final class StartedParts {
     }
   }
 
-  private static CompletableFuture<?> stop(Part part) {
+  private CompletableFuture<?> stop(Part part) {
     try {
       // orTimeout() fails the future that it is called on, so apply it to a derived stage rather
       // than to the component's own stage.
-      return part.stop()
-          .get()
-          .thenApply(done -> Done.getInstance())
-          .toCompletableFuture()
-          .orTimeout(part.phase().timeout.toMillis(), TimeUnit.MILLISECONDS)
+      CompletableFuture<Done> result =
+          part.stop().get().thenApply(done -> Done.getInstance()).toCompletableFuture();
+      return timers
+          .orTimeout(result, part.phase().timeout)
           .whenComplete((done, failure) -> logFailure(part, failure));
     } catch (Throwable failure) {
       // Throwable is caught because an incompatible library that failed during startup may throw

@@ -18,8 +18,7 @@ final class TopicFeature implements Feature {
             node.registry()::snapshot,
             node.plan().application().getInt("actormesh.keyed.partitions"),
             durable.node.blocking(),
-            durable.node.timer(),
-            node.ticker(),
+            node.timers(),
             NodeSystem.clock(),
             node.state()::isLeaving),
         node.plan().hostings());

@@ -43,7 +43,7 @@ final class LoopbackIngress {
             localNode.name(),
             CallGateway.of(mesh.clients()),
             IngressObserver.into(mesh.metrics()),
-            localNode.ticker(),
+            localNode.timers(),
             InstantSource.system(),
             localNode.random(),
             Set::of,

@@ -34,6 +34,7 @@ import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.HostMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Duration;
 import java.util.List;
@@ -81,11 +82,11 @@ final class LoopbackMesh {
         ConfiguredPolicies.load(
             ConfigFactory.defaultReferenceUnresolved(LoopbackMesh.class.getClassLoader())
                 .resolve());
-    this.metrics = new CallMetrics(environment.node().ticker(), TelemetrySettings.DEFAULTS);
+    this.metrics = new CallMetrics(environment.node().timers(), TelemetrySettings.DEFAULTS);
     this.host =
         new Host(
             node.system(),
-            environment.node().ticker(),
+            environment.node().timers(),
             policies,
             node.dispatchers(),
             new HostMetrics(metrics),
@@ -95,7 +96,7 @@ final class LoopbackMesh {
             LinkSettings.of("warm-up", () -> peer(0), HOST),
             new LinkEnvironment(
                 node.loops(),
-                environment.node().ticker(),
+                environment.node().timers(),
                 environment.node().random(),
                 (peer, previous, current, reason) -> {},
                 LinkObserver.NONE),
@@ -107,11 +108,11 @@ final class LoopbackMesh {
             new Balancers(environment.node().random()),
             service -> new OutlierDetector(environment.node().random(), EjectionListener.NONE),
             service -> policies.of(service).current().route(policies.groups()),
-            environment.node().ticker()::nowNanos);
+            environment.node().timers()::nowNanos);
     LinkPeer callee = peer(transport.boundPort());
     // Alternate between remote and local calls, because the JIT compiler optimizes only for the
     // paths that it has profiled.
-    LocalLink local = new LocalLink(host, environment.node().ticker());
+    LocalLink local = new LocalLink(host, environment.node().timers());
     AtomicInteger calls = new AtomicInteger();
     this.clients =
         CallLayers.clients(
@@ -121,7 +122,7 @@ final class LoopbackMesh {
                     endpoints::route,
                     endpoint -> calls.getAndIncrement() % 2 == 0 ? transport.to(callee) : local,
                     policies,
-                    new QuotaNode(CALLER.address(), environment.node().ticker().nowNanos())),
+                    new QuotaNode(CALLER.address(), environment.node().timers().nowNanos())),
                 environment.encoding(),
                 environment.futures(),
                 new ClientEnvironment.Observation(
@@ -138,7 +139,7 @@ final class LoopbackMesh {
 
   private static PartitionOwnership holdingAllKeys() {
     PartitionOwnership ownership =
-        new PartitionOwnership(EchoService.KEY, KEYED_SETTINGS, () -> true, false);
+        new PartitionOwnership(EchoService.KEY, KEYED_SETTINGS, () -> true, false, Timers.system());
     ownership.hold(0);
     return ownership;
   }

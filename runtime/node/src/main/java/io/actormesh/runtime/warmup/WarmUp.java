@@ -97,7 +97,7 @@ public final class WarmUp {
   private WarmUp(Node node) {
     this.node = node;
     this.systemTerminated = node.system().getWhenTerminated().toCompletableFuture();
-    this.ticker = node.clients().node().ticker();
+    this.ticker = node.clients().node().timers();
     this.startNanos = ticker.nowNanos();
   }
 

@@ -20,7 +20,7 @@ import io.actormesh.runtime.link.Link;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkTransport;
 import io.actormesh.runtime.link.LocalLink;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ class LinkDirectoryTest {
   private static final Map<String, String> NO_PARTITIONS_YET =
       Map.of(HeldPartitions.LABEL, "id;64;");
 
-  private final ManualTicker ticker = new ManualTicker();
+  private final VirtualTime ticker = new VirtualTime();
   private final Random random = new Random(1);
   private final List<String> connectedPeers = new ArrayList<>();
   private final EndpointDirectory endpoints =

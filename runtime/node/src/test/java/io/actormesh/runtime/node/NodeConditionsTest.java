@@ -10,7 +10,7 @@ import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,7 +25,7 @@ class NodeConditionsTest {
   private static final Instant EXPIRY = NOW.plusSeconds(60);
 
   private final CallMetrics metrics =
-      new CallMetrics(new ManualTicker(), TelemetrySettings.DEFAULTS);
+      new CallMetrics(new VirtualTime(), TelemetrySettings.DEFAULTS);
 
   private Optional<Instant> adminExpiry = Optional.empty();
 

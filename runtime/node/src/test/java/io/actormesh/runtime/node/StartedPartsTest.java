@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.test.VirtualTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class StartedPartsTest {
 
   private final List<String> stopped = new CopyOnWriteArrayList<>();
-  private final StartedParts parts = new StartedParts(name -> {});
+  private final VirtualTime time = new VirtualTime();
+  private final StartedParts parts = new StartedParts(time, name -> {});
 
   @Test
   void partsStopInReverseOrderAfterMonitorsAndActorSystem() throws Exception {
@@ -50,7 +54,7 @@ class StartedPartsTest {
   }
 
   @Test
-  void failingOrHangingPartDoesNotBlockOthers() throws Exception {
+  void failingOrHangingPartDoesNotBlockOthers() {
     start("loops", StopPhase.DEFAULT);
     parts.add("endless", StopPhase.DEFAULT, "", part -> new CompletableFuture<>());
     parts.add(
@@ -61,7 +65,13 @@ class StartedPartsTest {
         part -> {
           throw new NoClassDefFoundError("com/acme/Lost");
         });
-    stopAll();
+
+    CompletionStage<?> all = parts.stop();
+    time.advance(Duration.ofMillis(1_999));
+    assertThat(stopped).isEmpty();
+    time.advance(Duration.ofMillis(1));
+
+    assertThat(all).isCompleted();
     assertThat(stopped).containsExactly("loops");
   }
 
@@ -69,6 +79,7 @@ class StartedPartsTest {
   void partIsRegisteredBeforeObserverIsNotified() throws Exception {
     StartedParts failing =
         new StartedParts(
+            time,
             name -> {
               throw new IllegalStateException(name);
             });

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -67,7 +68,7 @@ class WarmUpTest {
   @ValueSource(booleans = {true, false})
   void warmUpSucceedsOnNodeWithKeyedService(boolean http) throws Exception {
     Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
-    StartedParts started = new StartedParts(part -> {});
+    StartedParts started = new StartedParts(Timers.system(), part -> {});
     NodePlan plan =
         NodePlan.of(
             new ApplicationConfig(),
@@ -104,7 +105,7 @@ class WarmUpTest {
   @Test
   void failedWarmUpLogsWarningWithoutFailingStart() throws Exception {
     Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
-    StartedParts started = new StartedParts(part -> {});
+    StartedParts started = new StartedParts(Timers.system(), part -> {});
     NodePlan plan =
         NodePlan.of(
             new ApplicationConfig(),
@@ -138,7 +139,7 @@ class WarmUpTest {
   @Test
   void warmUpStopsEarlyWhenNodeIsNeeded() throws Exception {
     Map<String, String> freePorts = Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0");
-    StartedParts started = new StartedParts(part -> {});
+    StartedParts started = new StartedParts(Timers.system(), part -> {});
     NodePlan plan =
         NodePlan.of(
             new ApplicationConfig(),

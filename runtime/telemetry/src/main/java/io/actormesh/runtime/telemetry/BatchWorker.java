@@ -1,5 +1,6 @@
 package io.actormesh.runtime.telemetry;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -94,7 +94,7 @@ public final class BatchWorker<T> {
     if (terminated.isDone()) {
       flushed.complete(null);
     }
-    return flushed.completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return Timers.system().completeOnTimeout(flushed, null, timeout);
   }
 
   /**
@@ -104,7 +104,7 @@ public final class BatchWorker<T> {
   public CompletionStage<Void> close(Duration timeout) {
     closing = true;
     LockSupport.unpark(thread);
-    return terminated.copy().completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return Timers.system().completeOnTimeout(terminated.copy(), null, timeout);
   }
 
   private void run() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ class CallMetricsTest {
 
   private static final Duration RETENTION = Duration.ofMinutes(5);
 
-  private final ManualTicker ticker = new ManualTicker();
+  private final VirtualTime ticker = new VirtualTime();
   private final CallMetrics metrics = new CallMetrics(ticker, new TelemetrySettings(3, RETENTION));
 
   @Test

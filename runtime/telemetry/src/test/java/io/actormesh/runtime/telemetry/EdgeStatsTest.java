@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,7 +26,7 @@ class EdgeStatsTest {
 
   private static final EdgeId ID = new EdgeId("cart", "stock", "reserve", "n1/0");
 
-  private final ManualTicker ticker = new ManualTicker();
+  private final VirtualTime ticker = new VirtualTime();
   private final EdgeStats edge = new EdgeStats(ID, ticker);
 
   /**

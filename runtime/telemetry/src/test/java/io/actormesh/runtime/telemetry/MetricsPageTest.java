@@ -3,7 +3,7 @@ package io.actormesh.runtime.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class MetricsPageTest {
 
   private static Map<String, String> exported() {
     try (PrometheusExporter exporter =
-        new PrometheusExporter(SampleMetrics.create(new ManualTicker()))) {
+        new PrometheusExporter(SampleMetrics.create(new VirtualTime()))) {
       return matches(TYPE, exporter.scrape("").text());
     }
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.telemetry.prometheus.MetricsExposition;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
-import io.actormesh.test.ManualTicker;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.VirtualTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class PrometheusTest {
 
-  private final CallMetrics metrics = SampleMetrics.create(new ManualTicker());
+  private final CallMetrics metrics = SampleMetrics.create(new VirtualTime());
   private final PrometheusExporter exporter = new PrometheusExporter(metrics);
 
   @AfterEach

@@ -3,7 +3,7 @@ package io.actormesh.runtime.telemetry;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.memory.MemoryUsage;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ final class SampleMetrics {
 
   private SampleMetrics() {}
 
-  static CallMetrics create(ManualTicker ticker) {
+  static CallMetrics create(VirtualTime ticker) {
     CallMetrics metrics = new CallMetrics(ticker, TelemetrySettings.DEFAULTS);
     EdgeStats edge = metrics.edge("cart", "stock", "reserve", "n1/0");
     edge.recordStart();

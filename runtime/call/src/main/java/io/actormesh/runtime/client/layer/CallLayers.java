@@ -17,7 +17,7 @@ public final class CallLayers {
 
   /** Creates a node's clients. The tracing layer is omitted if tracing is disabled. */
   public static Clients clients(ClientEnvironment environment) {
-    Ticker ticker = environment.node().ticker();
+    Ticker ticker = environment.node().timers();
     Tracing tracing = environment.observation().tracing();
     Hedging hedging = new Hedging(environment);
     MirroredCalls mirroredCalls = new MirroredCalls(environment);
@@ -48,13 +48,13 @@ public final class CallLayers {
     if (environment.node().faults()) {
       // Fault injection follows admission, so that delayed calls count as in flight. It precedes
       // failover, which would otherwise hide the injected failures by retrying.
-      layers.add(new FaultLayer(ticker, environment.node().random(), environment.node().timer()));
+      layers.add(new FaultLayer(environment.node().timers(), environment.node().random()));
     }
     layers.addAll(
         List.of(
             // Failover follows admission, so that a call takes one permit for all its attempts. It
             // precedes picking, so that each attempt picks an endpoint again.
-            new FailoverLayer(ticker, environment.node().random(), environment.node().timer()),
+            new FailoverLayer(environment.node().timers(), environment.node().random()),
             // The endpoint is picked last, so that the choice is based on the most recent load
             // information.
             new AttemptLayer(
@@ -74,12 +74,9 @@ public final class CallLayers {
     Hedging hedging = new Hedging(environment);
     return new CallPath(
         List.of(
-            new FailoverLayer(
-                environment.node().ticker(),
-                environment.node().random(),
-                environment.node().timer()),
+            new FailoverLayer(environment.node().timers(), environment.node().random()),
             new AttemptLayer(
-                environment.node().ticker(),
+                environment.node().timers(),
                 environment.routing().links(),
                 environment.encoding().buffers(),
                 hedging,

@@ -2,18 +2,17 @@ package io.actormesh.runtime.client.layer;
 
 import io.actormesh.router.resilience.Failover;
 import io.actormesh.router.resilience.Failover.Evidence;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.AttemptFailure;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
 import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,17 +24,15 @@ final class FailoverLayer implements CallLayer {
   private static final Set<FailureCode> OVERLOAD_CODES =
       EnumSet.of(FailureCode.OVERLOADED, FailureCode.QUEUE_FULL);
 
-  private final Ticker ticker;
+  private final Timers timers;
   private final RandomGenerator random;
-  private final BiConsumer<Duration, Runnable> timer;
   private final Set<Call<?>> backingOff = ConcurrentHashMap.newKeySet();
   private volatile NextLayer nextLayer = call -> {};
   private volatile boolean closed;
 
-  FailoverLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
-    this.ticker = ticker;
+  FailoverLayer(Timers timers, RandomGenerator random) {
+    this.timers = timers;
     this.random = random;
-    this.timer = timer;
   }
 
   @Override
@@ -54,7 +51,7 @@ final class FailoverLayer implements CallLayer {
 
   @Override
   public boolean attemptFailed(Call<?> call, CallAttempt<?> attempt, AttemptFailure failure) {
-    long now = ticker.nowNanos();
+    long now = timers.nowNanos();
     call.history.recordFailure(attempt, failure, now);
     boolean cannotRetry =
         call.isCompleted() || call.isArgumentConsumed() || call.deadlineNanos - now <= 0;
@@ -84,7 +81,7 @@ final class FailoverLayer implements CallLayer {
     if (call.history.hasBackedOff()) {
       nextLayer.forward(call);
     } else {
-      retryAfterBackoff(call, last, ticker.nowNanos());
+      retryAfterBackoff(call, last, timers.nowNanos());
     }
     return true;
   }
@@ -148,7 +145,7 @@ final class FailoverLayer implements CallLayer {
     }
     call.history.markBackedOff();
     backingOff.add(call);
-    timer.accept(Duration.ofNanos(delayNanos), () -> resume(call));
+    timers.schedule(Duration.ofNanos(delayNanos), () -> resume(call));
     if (closed) {
       close();
     }

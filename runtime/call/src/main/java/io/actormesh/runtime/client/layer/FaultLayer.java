@@ -1,14 +1,13 @@
 package io.actormesh.runtime.client.layer;
 
 import io.actormesh.router.traffic.FaultRule;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultLayer implements CallLayer {
 
-  private final Ticker ticker;
+  private final Timers timers;
   private final RandomGenerator random;
-  private final BiConsumer<Duration, Runnable> timer;
 
-  FaultLayer(Ticker ticker, RandomGenerator random, BiConsumer<Duration, Runnable> timer) {
-    this.ticker = ticker;
+  FaultLayer(Timers timers, RandomGenerator random) {
+    this.timers = timers;
     this.random = random;
-    this.timer = timer;
   }
 
   @Override
@@ -36,15 +33,15 @@ final class FaultLayer implements CallLayer {
     } else if (fault.delay().isZero()) {
       apply(fault, call, next);
     } else {
-      long remainingNanos = call.deadlineNanos - ticker.nowNanos();
+      long remainingNanos = call.deadlineNanos - timers.nowNanos();
       Duration delay =
           Duration.ofNanos(Math.max(0, Math.min(remainingNanos, fault.delay().toNanos())));
-      timer.accept(delay, () -> apply(fault, call, next));
+      timers.schedule(delay, () -> apply(fault, call, next));
     }
   }
 
   private void apply(FaultRule fault, Call<?> call, NextLayer next) {
-    if (call.deadlineNanos - ticker.nowNanos() <= 0) {
+    if (call.deadlineNanos - timers.nowNanos() <= 0) {
       DeadlineLayer.expire(call);
     } else if (fault.refuse()) {
       call.fail(

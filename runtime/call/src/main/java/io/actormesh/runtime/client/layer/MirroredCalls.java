@@ -136,7 +136,7 @@ final class MirroredCalls {
   }
 
   private CallSettings mirroredCallSettings(Call<?> call, MirrorRule rule) {
-    long now = environment.node().ticker().nowNanos();
+    long now = environment.node().timers().nowNanos();
     OperationPolicy policy = call.policy;
     String caller = MeshCaller.mirror(environment.node().name());
     return new CallSettings(
@@ -182,7 +182,7 @@ final class MirroredCalls {
         endpoint(call),
         copiedTo,
         List.of(),
-        environment.node().ticker().nowNanos());
+        environment.node().timers().nowNanos());
   }
 
   private static String endpoint(Call<?> call) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.link.DeferredWrites;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class KeyExecutorTest {
 
   private final Queue<Runnable> pool = new ArrayDeque<>();
-  private final ManualTicker ticker = new ManualTicker();
+  private final VirtualTime ticker = new VirtualTime();
   private final AtomicBoolean checkScheduled = new AtomicBoolean(true);
   private final KeyExecutor executor = new KeyExecutor(pool::add, ticker, checkScheduled::get);
   private final List<String> ran = new ArrayList<>();

@@ -1,8 +1,9 @@
 package io.actormesh.runtime.durable.partition;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class Announcer {
   private static final Duration PUBLISH_TIMEOUT = Duration.ofMillis(50);
 
   private final Supplier<? extends CompletionStage<?>> publish;
+  private final Timers timers;
   private final AtomicInteger pendingChanges = new AtomicInteger();
 
   /**
@@ -27,8 +29,9 @@ final class Announcer {
    *
    * @param publish publishes the current state and returns a stage that completes on delivery
    */
-  Announcer(Supplier<? extends CompletionStage<?>> publish) {
+  Announcer(Supplier<? extends CompletionStage<?>> publish, Timers timers) {
     this.publish = publish;
+    this.timers = timers;
   }
 
   /**
@@ -43,12 +46,11 @@ final class Announcer {
 
   private void announce() {
     int announcedChanges = pendingChanges.get();
+    CompletableFuture<Boolean> published =
+        publish.get().thenApply(result -> true).toCompletableFuture();
     var unused =
-        publish
-            .get()
-            .thenApply(result -> true)
-            .toCompletableFuture()
-            .completeOnTimeout(true, PUBLISH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        timers
+            .completeOnTimeout(published, true, PUBLISH_TIMEOUT)
             .whenComplete(
                 (result, failure) -> {
                   if (pendingChanges.addAndGet(-announcedChanges) > 0) {

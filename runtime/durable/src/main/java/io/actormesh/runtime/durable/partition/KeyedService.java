@@ -4,11 +4,11 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.PoisonPill;
@@ -24,6 +24,7 @@ final class KeyedService {
 
   private final String name;
   private final LocalPartitions local;
+  private final Timers timers;
   private final int partitionCount;
   private final CompletableFuture<Done> handedOff = new CompletableFuture<>();
   private final CompletableFuture<Done> allAllocated = new CompletableFuture<>();
@@ -32,9 +33,10 @@ final class KeyedService {
   private volatile boolean registered;
   private volatile boolean leaving;
 
-  KeyedService(String name, LocalPartitions local) {
+  KeyedService(String name, LocalPartitions local, Timers timers) {
     this.name = name;
     this.local = local;
+    this.timers = timers;
     this.partitionCount = local.ownership().partitions().partitions();
   }
 
@@ -157,8 +159,8 @@ final class KeyedService {
     if (shardRegion == null || !local.anyServed() || !hasSuccessor(snapshot)) {
       handedOff.complete(Done.getInstance());
     }
-    return handedOff
-        .completeOnTimeout(Done.getInstance(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+    return timers
+        .completeOnTimeout(handedOff, Done.getInstance(), timeout)
         .thenApply(
             done -> {
               // Deregister the shard region. Otherwise, all partition moves would be blocked until

@@ -13,7 +13,6 @@ import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
 import io.actormesh.membership.pekko.PekkoDefaults;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.durable.DurableNode;
@@ -34,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -147,7 +145,8 @@ public final class KeyedServices {
             definition.field(),
             settings(contract),
             lease::isHeld,
-            definition.stores() && node.state().isNodeLocal(node.settings()));
+            definition.stores() && node.state().isNodeLocal(node.settings()),
+            node.timers());
     Registry registry = membership.registry();
     LocalPartitions local =
         new LocalPartitions(
@@ -157,10 +156,10 @@ public final class KeyedServices {
                 registry::snapshot,
                 publish,
                 () -> node.settings().drain().timeout(),
-                node.timer(),
+                node.timers(),
                 lease.expiresBeforeRemoval()));
     var unusedRegistrySubscription = registry.subscribe(local::update);
-    KeyedService service = new KeyedService(name, local);
+    KeyedService service = new KeyedService(name, local, node.timers());
     services.put(name, service);
     persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
     persistence.serveEntities(definition, ownership);
@@ -216,7 +215,7 @@ public final class KeyedServices {
     RegionRegistration.await(
         region,
         ALLOCATION_TIMEOUT,
-        node.timer(),
+        node.timers(),
         () -> {
           service.onRegionRegistered();
           service.startMissing(membership.registry().snapshot(), false);
@@ -233,10 +232,9 @@ public final class KeyedServices {
         services.values().stream()
             .map(service -> service.whenAllocated().toCompletableFuture())
             .toArray(CompletableFuture[]::new);
-    return CompletableFuture.allOf(allocations)
-        .thenApply(all -> Done.getInstance())
-        .completeOnTimeout(
-            Done.getInstance(), ALLOCATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<Done> allocated =
+        CompletableFuture.allOf(allocations).thenApply(all -> Done.getInstance());
+    return node.timers().completeOnTimeout(allocated, Done.getInstance(), ALLOCATION_TIMEOUT);
   }
 
   private <C> Function<String, Behavior<C>> factory(
@@ -294,7 +292,7 @@ public final class KeyedServices {
             limit,
             this::state,
             () -> service.countUnsettled(membership.registry().snapshot()),
-            Ticker.system()),
+            node.timers()),
         PartitionPlace.Stop.NOW);
   }
 
@@ -363,7 +361,7 @@ public final class KeyedServices {
   private void poll() {
     startMissing(membership.registry().snapshot(), false);
     persistence.reminders().sendDue();
-    node.timer().accept(POLL_INTERVAL, this::poll);
+    node.timers().schedule(POLL_INTERVAL, this::poll);
   }
 
   private void startMissing(RegistrySnapshot snapshot, boolean onlyNew) {

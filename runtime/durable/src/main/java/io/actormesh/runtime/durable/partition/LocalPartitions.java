@@ -5,14 +5,13 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
@@ -50,7 +49,7 @@ final class LocalPartitions {
       Supplier<RegistrySnapshot> snapshot,
       Supplier<CompletionStage<EntryConfirmation>> publish,
       Supplier<Duration> releaseTimeout,
-      BiConsumer<Duration, Runnable> timer,
+      Timers timers,
       boolean offersEnabled) {}
 
   private final String service;
@@ -64,8 +63,8 @@ final class LocalPartitions {
     this.service = service;
     this.ownership = ownership;
     this.node = node;
-    this.announcer = new Announcer(node.publish());
-    this.handOff = new PartitionHandOff(service, new Holder(), node.timer());
+    this.announcer = new Announcer(node.publish(), node.timers());
+    this.handOff = new PartitionHandOff(service, new Holder(), node.timers());
   }
 
   private final class Holder implements PartitionHandOff.Holder {
@@ -138,14 +137,15 @@ final class LocalPartitions {
       return CompletableFuture.completedFuture(false);
     }
     handOff.offer(partition);
-    return node.publish()
-        .get()
-        .handle(
-            (confirmation, failure) ->
-                failure == null
-                    && PeerMoves.confirmedByAll(service, confirmation, node.snapshot().get()))
-        .toCompletableFuture()
-        .completeOnTimeout(false, CONFIRMATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<Boolean> confirmed =
+        node.publish()
+            .get()
+            .handle(
+                (confirmation, failure) ->
+                    failure == null
+                        && PeerMoves.confirmedByAll(service, confirmation, node.snapshot().get()))
+            .toCompletableFuture();
+    return node.timers().completeOnTimeout(confirmed, false, CONFIRMATION_TIMEOUT);
   }
 
   /**

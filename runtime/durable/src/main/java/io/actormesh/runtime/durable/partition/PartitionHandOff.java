@@ -2,13 +2,13 @@ package io.actormesh.runtime.durable.partition;
 
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import org.apache.pekko.Done;
 
 /**
@@ -67,14 +67,14 @@ final class PartitionHandOff {
   }
 
   private final Holder holder;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
   private final PeerMoves peers;
   private final Map<Integer, Offer> offers = new HashMap<>();
   private final BitSet incoming = new BitSet();
 
-  PartitionHandOff(String service, Holder holder, BiConsumer<Duration, Runnable> timer) {
+  PartitionHandOff(String service, Holder holder, Timers timers) {
     this.holder = holder;
-    this.timer = timer;
+    this.timers = timers;
     this.peers = new PeerMoves(service);
   }
 
@@ -155,7 +155,7 @@ final class PartitionHandOff {
     Offer offer = offers.get(partition);
     if (offer != null) {
       offer.open = true;
-      timer.accept(OFFER_TIMEOUT, () -> expire(partition, offer));
+      timers.schedule(OFFER_TIMEOUT, () -> expire(partition, offer));
     }
   }
 
@@ -184,7 +184,7 @@ final class PartitionHandOff {
     if (!offer.releasing) {
       offer.releasing = true;
       var unused = holder.release(partition).thenRun(() -> onReleased(partition, offer));
-      timer.accept(RELEASE_ANNOUNCEMENT_DELAY, () -> announceIfPending(offer.released));
+      timers.schedule(RELEASE_ANNOUNCEMENT_DELAY, () -> announceIfPending(offer.released));
     }
   }
 

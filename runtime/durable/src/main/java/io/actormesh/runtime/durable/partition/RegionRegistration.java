@@ -1,8 +1,8 @@
 package io.actormesh.runtime.durable.partition;
 
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.pattern.Patterns;
@@ -25,19 +25,15 @@ final class RegionRegistration {
    * Runs a task once the shard region has registered with its coordinator. The task also runs if
    * the timeout expires first, so that Pekko's warnings about a missing coordinator are not
    * suppressed indefinitely.
-   *
-   * @param timer schedules non-blocking tasks
    */
-  static void await(
-      ActorRef region, Duration timeout, BiConsumer<Duration, Runnable> timer, Runnable task) {
+  static void await(ActorRef region, Duration timeout, Timers timers, Runnable task) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     var unused = done.thenRun(task);
-    timer.accept(timeout, () -> done.complete(false));
-    poll(region, timer, done);
+    timers.schedule(timeout, () -> done.complete(false));
+    poll(region, timers, done);
   }
 
-  private static void poll(
-      ActorRef region, BiConsumer<Duration, Runnable> timer, CompletableFuture<Boolean> done) {
+  private static void poll(ActorRef region, Timers timers, CompletableFuture<Boolean> done) {
     var unused =
         Patterns.ask(region, ShardRegion.getCurrentRegionsInstance(), ASK_TIMEOUT)
             .whenComplete(
@@ -48,7 +44,7 @@ final class RegionRegistration {
                       && !current.getRegions().isEmpty()) {
                     done.complete(true);
                   } else if (!done.isDone()) {
-                    timer.accept(POLL_INTERVAL, () -> poll(region, timer, done));
+                    timers.schedule(POLL_INTERVAL, () -> poll(region, timers, done));
                   }
                 });
   }

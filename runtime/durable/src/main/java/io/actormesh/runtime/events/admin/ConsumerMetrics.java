@@ -6,12 +6,12 @@ import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.telemetry.ConsumerBacklogSnapshot;
 import io.actormesh.runtime.telemetry.ConsumerDeliverySnapshot;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class ConsumerMetrics {
   private final BooleanSupplier anyKnown;
   private final Supplier<RegistrySnapshot> registry;
   private final InstantSource clock;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
   private volatile List<ConsumerBacklogSnapshot> backlogs = List.of();
 
   /**
@@ -41,17 +41,17 @@ public final class ConsumerMetrics {
       BooleanSupplier anyKnown,
       Supplier<RegistrySnapshot> registry,
       InstantSource clock,
-      BiConsumer<Duration, Runnable> timer) {
+      Timers timers) {
     this.consumers = consumers;
     this.anyKnown = anyKnown;
     this.registry = registry;
     this.clock = clock;
-    this.timer = timer;
+    this.timers = timers;
   }
 
   /** Schedules the next poll. Polling continues until the node's timer stops. */
   public void schedule() {
-    timer.accept(INTERVAL, this::poll);
+    timers.schedule(INTERVAL, this::poll);
   }
 
   /** Returns the backlogs that this node reports for the whole mesh. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +35,8 @@ final class ConsumerWatch {
 
   private final Map<String, LocalConsumer> local;
   private final Predicate<String> hosts;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
+  private final Executor blocking;
   private List<String> suspected = List.of();
   private List<String> logged = List.of();
   private volatile @Nullable String storeProblem;
@@ -47,20 +49,19 @@ final class ConsumerWatch {
    *
    * @param local a live view of this node's consumers, by name
    * @param hosts returns whether a service has started on this node
-   * @param timer schedules tasks that may block
+   * @param blocking the executor for the checks, which query the database
    */
   ConsumerWatch(
-      Map<String, LocalConsumer> local,
-      Predicate<String> hosts,
-      BiConsumer<Duration, Runnable> timer) {
+      Map<String, LocalConsumer> local, Predicate<String> hosts, Timers timers, Executor blocking) {
     this.local = local;
     this.hosts = hosts;
-    this.timer = timer;
+    this.timers = timers;
+    this.blocking = blocking;
   }
 
   /** Starts the checks. Must be called at most once. */
   void start(ConsumerStore store) {
-    timer.accept(INTERVAL, () -> run(store));
+    schedule(INTERVAL, store);
   }
 
   void stop() {
@@ -72,7 +73,7 @@ final class ConsumerWatch {
       return;
     }
     if (local.isEmpty() && !anyRegistered && skipped++ % CHECKS_WITHOUT_CONSUMERS != 0) {
-      timer.accept(INTERVAL, () -> run(store));
+      schedule(INTERVAL, store);
       return;
     }
     Duration next = INTERVAL;
@@ -90,7 +91,11 @@ final class ConsumerWatch {
       }
       storeProblem = problem;
     }
-    timer.accept(next, () -> run(store));
+    schedule(next, store);
+  }
+
+  private void schedule(Duration delay, ConsumerStore store) {
+    timers.schedule(delay, () -> blocking.execute(() -> run(store)));
   }
 
   /** Runs one check, and returns the time until the next. Blocks. */

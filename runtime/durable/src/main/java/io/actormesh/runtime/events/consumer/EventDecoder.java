@@ -5,13 +5,14 @@ import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.actor.PersistenceSetup.Adapter;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -23,7 +24,7 @@ import java.util.function.Function;
  */
 final class EventDecoder {
   private static final int MAX_CACHED_ADAPTERS = 1024;
-  private static final long PROBE_TIMEOUT_SECONDS = 10;
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
   private final StateDatabase database;
   private final Function<String, CompletionStage<Optional<PersistenceSetup>>> probe;
@@ -86,10 +87,8 @@ final class EventDecoder {
       }
     }
     Optional<Adapter> adapter =
-        probe
-            .apply(key)
-            .toCompletableFuture()
-            .orTimeout(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        Timers.system()
+            .orTimeout(probe.apply(key).toCompletableFuture(), PROBE_TIMEOUT)
             .join()
             .orElseThrow(() -> new IllegalStateException("The key's behavior is not persistent"))
             .eventAdapter();

@@ -109,7 +109,7 @@ final class LocalConsumer {
             onRegistrationFailed(source, e);
           }
         };
-    environment.timer().accept(delay, () -> blocking.execute(attempt));
+    environment.timers().schedule(delay, () -> blocking.execute(attempt));
   }
 
   private void onRegistrationFailed(ConsumedService source, RuntimeException failure) {

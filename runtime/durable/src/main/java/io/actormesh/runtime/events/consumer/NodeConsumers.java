@@ -28,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -75,11 +74,7 @@ public final class NodeConsumers implements Consumers {
     List<KeyedDefinition<?>> storing = services.stream().filter(KeyedDefinition::stores).toList();
     this.sources = new ConsumerSources(storing);
     this.overlap = new PrefixOverlap(system, storing);
-    this.watch =
-        new ConsumerWatch(
-            consumers,
-            sources::hasStarted,
-            (delay, task) -> environment.timer().accept(delay, () -> blocking.execute(task)));
+    this.watch = new ConsumerWatch(consumers, sources::hasStarted, environment.timers(), blocking);
     this.operations = new ConsumerOperations(() -> store, registry::snapshot);
   }
 
@@ -274,11 +269,9 @@ public final class NodeConsumers implements Consumers {
   public CompletionStage<Integer> change(
       String consumer, ConsumerChange change, String key, long sequenceNumber) {
     // The other nodes learn of a pause from their next check.
-    long delayMillis =
-        change == ConsumerChange.PAUSE ? ConsumerWatch.INTERVAL.plusSeconds(1).toMillis() : 0;
+    Duration delay =
+        change == ConsumerChange.PAUSE ? ConsumerWatch.INTERVAL.plusSeconds(1) : Duration.ZERO;
     return supplyAsync(() -> operations.change(consumer, change, key, sequenceNumber), blocking)
-        .thenApplyAsync(
-            count -> count,
-            CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, blocking));
+        .thenApplyAsync(count -> count, environment.timers().delayedExecutor(delay, blocking));
   }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +63,12 @@ public final class DeliveryEngine {
             consumer.source(),
             DeliveryLimits.DEFAULT,
             source.serves(),
-            () -> TimeUnit.NANOSECONDS.toMillis(environment.ticker().nowNanos()),
+            environment.timers()::nowMillis,
             new RetryBackoff(environment.clock(), environment.random()));
     this.workers = new WorkerPool(settings.name(), environment.classLoader());
     this.calls = new ProcessorCalls(settings, consumer, processor, source, environment, workers);
-    this.deliveryFailures = new FailureLog(settings.name(), environment.ticker());
-    this.databaseFailures = new FailureLog(settings.name(), environment.ticker());
+    this.deliveryFailures = new FailureLog(settings.name(), environment.timers());
+    this.databaseFailures = new FailureLog(settings.name(), environment.timers());
   }
 
   /** Starts the delivery. The listener precedes the first scan, so that no commit falls between. */
@@ -88,7 +87,7 @@ public final class DeliveryEngine {
   public CompletionStage<Done> stop(Duration timeout) {
     stopping = true;
     update(scheduler::stop);
-    return closed.completeOnTimeout(Done.done(), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    return environment.timers().completeOnTimeout(closed, Done.done(), timeout);
   }
 
   /** Stops immediately. Unacknowledged events stay pending. */
@@ -123,7 +122,7 @@ public final class DeliveryEngine {
     if (closed.isDone()) {
       return;
     }
-    environment.timer().accept(TICK, this::tick);
+    environment.timers().schedule(TICK, this::tick);
     BitSet held = source.held().get();
     List<Task.Deliver> expired = new ArrayList<>();
     update(() -> expired.addAll(scheduler.onTick(held)));

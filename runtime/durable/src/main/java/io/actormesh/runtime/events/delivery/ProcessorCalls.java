@@ -80,7 +80,7 @@ final class ProcessorCalls {
             settings.name(),
             settings.service(),
             Priority.SHEDDABLE,
-            environment.ticker().nowNanos() + settings.timeout().toNanos(),
+            environment.timers().nowNanos() + settings.timeout().toNanos(),
             1,
             span == null ? childOf(origin.trace()) : span.trace(),
             origin.identity(),

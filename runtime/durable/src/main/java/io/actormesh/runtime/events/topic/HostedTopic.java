@@ -105,7 +105,7 @@ public final class HostedTopic {
         .execute(
             () -> {
               Duration delay = run(action, task) ? interval : RETRY_INTERVAL;
-              node.timer().accept(delay, () -> repeat(action, interval, task));
+              node.timers().schedule(delay, () -> repeat(action, interval, task));
             });
   }
 

@@ -40,7 +40,7 @@ public final class SubscriptionRegistration {
   public SubscriptionRegistration(Subscription<?, ?> subscription, TopicEnvironment node) {
     this.subscription = subscription;
     this.node = node;
-    this.ticker = node.ticker();
+    this.ticker = node.timers();
     this.waitingSinceNanos = ticker.nowNanos();
     this.topic =
         node.clients().client(subscription.topic().contract(), subscription.subscriber().name());
@@ -119,6 +119,6 @@ public final class SubscriptionRegistration {
 
   private void next(Duration delay) {
     firstAttempt.complete(Done.getInstance());
-    node.timer().accept(delay, this::attempt);
+    node.timers().schedule(delay, this::attempt);
   }
 }

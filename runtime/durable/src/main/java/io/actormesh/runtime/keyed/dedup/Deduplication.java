@@ -10,6 +10,7 @@ import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.telemetry.IdempotencyStats;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorRef;
 import org.slf4j.Logger;
@@ -33,14 +33,13 @@ public final class Deduplication {
    * The parts of a node that deduplication uses.
    *
    * @param journalPlugin the ID of the journal plugin that writes the entries of {@code store}
-   * @param timer schedules non-blocking tasks
    */
   public record Environment(
       IdempotencyStore store,
       String journalPlugin,
       IdempotencyStats stats,
       RandomGenerator random,
-      BiConsumer<Duration, Runnable> timer) {}
+      Timers timers) {}
 
   private final String service;
   private final Environment environment;
@@ -95,7 +94,7 @@ public final class Deduplication {
   }
 
   public EntityCalls newEntity(ActorRef actor) {
-    return new EntityCalls(actor, environment.store(), environment.timer());
+    return new EntityCalls(actor, environment.store(), environment.timers());
   }
 
   IdempotencyStore store() {
@@ -111,7 +110,7 @@ public final class Deduplication {
     if (warned.compareAndSet(false, true)) {
       LOG.warn(
           "Failed to {} of service {}: {}", action, service, StoreFailures.describeFully(failure));
-      environment.timer().accept(WARNING_INTERVAL, () -> warned.set(false));
+      environment.timers().schedule(WARNING_INTERVAL, () -> warned.set(false));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
 import io.actormesh.runtime.state.IdempotencyStore.Write;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ public final class EntityCalls {
 
   private final ActorRef actor;
   private final IdempotencyStore store;
-  private final BiConsumer<Duration, Runnable> timer;
+  private final Timers timers;
 
   /** The calls, oldest first. The actor is attached to the store while there are any. */
   private final Set<FirstCall> open = new LinkedHashSet<>(2);
@@ -63,10 +63,10 @@ public final class EntityCalls {
   private volatile CompletableFuture<Boolean> handlerReturned =
       CompletableFuture.completedFuture(true);
 
-  EntityCalls(ActorRef actor, IdempotencyStore store, BiConsumer<Duration, Runnable> timer) {
+  EntityCalls(ActorRef actor, IdempotencyStore store, Timers timers) {
     this.actor = actor;
     this.store = store;
-    this.timer = timer;
+    this.timers = timers;
   }
 
   /** Attributes the next message of an idle behavior to a call. */
@@ -137,7 +137,7 @@ public final class EntityCalls {
     List<FirstCall> calls = snapshot();
     calls.forEach(FirstCall::forget);
     if (writing && calls.stream().anyMatch(FirstCall::isUnwritten)) {
-      timer.accept(LAST_WRITE_TIMEOUT, () -> calls.forEach(this::remove));
+      timers.schedule(LAST_WRITE_TIMEOUT, () -> calls.forEach(this::remove));
     } else {
       calls.forEach(this::remove);
     }

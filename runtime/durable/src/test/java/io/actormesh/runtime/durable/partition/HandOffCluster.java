@@ -11,7 +11,7 @@ import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.router.keyed.MovingPartitions;
-import java.util.ArrayList;
+import io.actormesh.test.VirtualTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +39,14 @@ final class HandOffCluster {
     final PartitionHandOff handOff;
     boolean serving;
 
-    private final List<Runnable> timers = new ArrayList<>();
+    private final VirtualTime time = new VirtualTime();
     private final Map<NodeId, NodeEntry> receivedEntries = new HashMap<>();
     private CompletableFuture<Done> stopped = CompletableFuture.completedFuture(Done.getInstance());
     private NodeEntry entry;
 
     Node(int number) {
       id = new NodeId("127.0.0.1:" + (number + 1), 1);
-      handOff = new PartitionHandOff(SERVICE, this, (delay, task) -> timers.add(task));
+      handOff = new PartitionHandOff(SERVICE, this, time);
       entry = entry(id, 0, ";");
     }
 
@@ -84,9 +84,9 @@ final class HandOffCluster {
     }
 
     void fireTimers() {
-      List<Runnable> due = List.copyOf(timers);
-      timers.clear();
-      due.forEach(Runnable::run);
+      for (int pending = time.pendingTimers(); pending > 0; pending--) {
+        time.runNext();
+      }
     }
 
     NodeEntry announced() {

@@ -3,7 +3,7 @@ package io.actormesh.runtime.durable.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.NodeState;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ class PartitionAllocationTest {
 
   private final ActorRef leaving = Adapter.toClassic(KIT.createTestProbe().ref());
   private final ActorRef staying = Adapter.toClassic(KIT.createTestProbe().ref());
-  private final ManualTicker ticker = new ManualTicker();
+  private final VirtualTime ticker = new VirtualTime();
   private int unsettled;
   private NodeState firstState = NodeState.DRAINING;
   private NodeState secondState = NodeState.READY;

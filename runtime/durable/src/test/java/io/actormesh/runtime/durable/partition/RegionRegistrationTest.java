@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
@@ -19,10 +18,12 @@ import scala.jdk.javaapi.CollectionConverters;
 
 class RegionRegistrationTest {
 
+  private static final Duration TIMEOUT = Duration.ofDays(1);
+
   private final ActorSystem system =
       ActorSystem.create("regions", ConfigFactory.parseString("pekko.actor.provider = local"));
   private final TestKit region = new TestKit(system);
-  private final BlockingQueue<Runnable> timers = new LinkedBlockingQueue<>();
+  private final VirtualTime time = new VirtualTime();
   private final AtomicInteger runs = new AtomicInteger();
 
   @AfterEach
@@ -31,14 +32,15 @@ class RegionRegistrationTest {
   }
 
   @Test
-  void taskRunsOnceRegionHasRegisteredWithCoordinator() throws Exception {
-    Runnable timeout = start();
+  void taskRunsOnceRegionHasRegisteredWithCoordinator() {
+    start();
 
     reply(Set.of());
-    Runnable nextPoll = timers.take();
+    // The timeout and the next poll are pending.
+    await().until(() -> time.pendingTimers() == 2);
     assertThat(runs).hasValue(0);
 
-    nextPoll.run();
+    time.runNext();
     await()
         .until(
             () -> {
@@ -46,33 +48,26 @@ class RegionRegistrationTest {
               // the timer to trigger another poll.
               if (region.msgAvailable()) {
                 reply(Set.of(new Address("pekko", "regions")));
-              } else if (!timers.isEmpty()) {
-                timers.remove().run();
+              } else if (time.pendingTimers() == 2) {
+                time.runNext();
               }
               return runs.get() == 1;
             });
-    timeout.run();
+    time.advance(TIMEOUT);
     assertThat(runs).hasValue(1);
   }
 
   @Test
-  void taskRunsWhenTimeoutExpires() throws Exception {
-    start().run();
+  void taskRunsWhenTimeoutExpires() {
+    start();
+
+    time.advance(TIMEOUT);
 
     assertThat(runs).hasValue(1);
   }
 
-  /**
-   * Calls {@link RegionRegistration#await} and returns the scheduled task that triggers its
-   * timeout.
-   */
-  private Runnable start() throws InterruptedException {
-    RegionRegistration.await(
-        region.getRef(),
-        Duration.ofDays(1),
-        (delay, task) -> timers.add(task),
-        runs::incrementAndGet);
-    return timers.take();
+  private void start() {
+    RegionRegistration.await(region.getRef(), TIMEOUT, time, runs::incrementAndGet);
   }
 
   private void reply(Set<Address> regions) {

@@ -3,7 +3,7 @@ package io.actormesh.runtime.external.http;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.actormesh.runtime.link.LinkLoops;
-import io.actormesh.test.ManualTicker;
+import io.actormesh.test.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class UpstreamFixture implements AfterEachCallback {
 
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
-  final ManualTicker ticker = new ManualTicker();
+  final VirtualTime ticker = new VirtualTime();
   final LinkLoops loops = LinkLoops.start("upstream-test", 1);
   final HttpTransport transport = new HttpTransport(loops, ticker, ForkJoinPool.commonPool());
   private final List<AutoCloseable> servers = new ArrayList<>();

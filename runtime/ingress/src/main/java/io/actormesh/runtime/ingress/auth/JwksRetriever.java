@@ -5,6 +5,7 @@ import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
@@ -13,7 +14,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
@@ -45,7 +45,9 @@ final class JwksRetriever extends DefaultResourceRetriever {
     }
     // With only a read timeout, a slow server could prolong the download indefinitely and block all
     // further downloads.
-    CompletableFuture.delayedExecutor(settings.timeout().toMillis(), TimeUnit.MILLISECONDS)
+    // Disconnecting can block, so it must not run on the thread of the timers.
+    Timers.system()
+        .delayedExecutor(settings.timeout(), new CompletableFuture<Void>().defaultExecutor())
         .execute(connection::disconnect);
     return connection;
   }

@@ -10,6 +10,7 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
+import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,9 +114,7 @@ final class SigningKeys {
       download =
           CompletableFuture.supplyAsync(() -> query(current == null ? ANY_KEY : NO_KEY), blocking);
     }
-    return download
-        .copy()
-        .completeOnTimeout(false, settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
+    return Timers.system().completeOnTimeout(download.copy(), false, settings.timeout());
   }
 
   private boolean query(JWKSelector selector) {

@@ -1,0 +1,81 @@
+package io.actormesh.runtime.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+
+/** The drain steps of a running node. */
+record NodeDrainSteps(NodeParts parts, FeatureHooks hooks, ConsulRegistrations registrations)
+    implements DrainSteps {
+
+  @Override
+  public CompletionStage<?> announce() {
+    // Consul's maintenance mode makes external clients stop using this node's ingress.
+    return parts
+        .membership()
+        .drain()
+        .thenCombine(registrations.drain(), (confirmed, ignored) -> confirmed);
+  }
+
+  @Override
+  public CompletionStage<?> drainIngress() {
+    return withIngress(IngressPort::drain);
+  }
+
+  @Override
+  public CompletionStage<?> drainStreams(Duration timeout) {
+    return parts.host().drainStreams(timeout);
+  }
+
+  @Override
+  public CompletionStage<?> terminateIngress(Duration timeout) {
+    return withIngress(ingress -> ingress.terminate(timeout));
+  }
+
+  @Override
+  public List<Function<Duration, CompletionStage<Done>>> featureDrains() {
+    return hooks.drains;
+  }
+
+  @Override
+  public CompletionStage<?> drainHost(Duration timeout) {
+    return parts.host().drain(timeout);
+  }
+
+  @Override
+  public void stopShardRegions() {
+    parts.durable().keyed.onDrained();
+  }
+
+  @Override
+  public CompletionStage<?> drainLinks() {
+    return parts.transport().drain();
+  }
+
+  @Override
+  public CompletionStage<?> deregister() {
+    return registrations.deregisterAll();
+  }
+
+  @Override
+  public CompletionStage<?> flushTelemetry() {
+    return parts.telemetry().flush();
+  }
+
+  @Override
+  public void abort() {
+    hooks.removals.forEach(Runnable::run);
+    parts.clients().close();
+  }
+
+  private CompletionStage<Done> withIngress(Function<IngressPort, CompletionStage<Done>> step) {
+    return parts
+        .ports()
+        .ingress()
+        .map(step)
+        .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
+  }
+}
