@@ -144,7 +144,8 @@ class HostTest {
     mesh.call(mesh.say("block"));
     FakeCall note = mesh.call(mesh.note("later").withTimeout(HostFixture.SHORT_DEADLINE));
     assertThat(note.await().kind()).isEqualTo("accepted");
-    await().until(() -> System.nanoTime() - note.deadlineNanos > 20_000_000);
+    mesh.skipToDeadline(note);
+    await().until(() -> mesh.nowNanos() - note.deadlineNanos > 20_000_000);
     gate.countDown();
     // The deadline of a one-way call applies only until the call is accepted.
     await().until(() -> seen.contains("note later"));
@@ -175,6 +176,8 @@ class HostTest {
     mesh.with(new HostFixture.Policy().inFlight(1)).serve(this::echo);
     FakeCall stuck = mesh.call(mesh.say("hold").withTimeout(HostFixture.SHORT_DEADLINE));
     FakeCall next = mesh.call(mesh.say("next"));
+    await().until(() -> !held.isEmpty());
+    mesh.skipToDeadline(stuck);
     assertThat(stuck.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     assertThat(next.awaitReply()).isEqualTo("next");
     await().untilAsserted(() -> assertThat(mesh.status().unanswered()).isEqualTo(1));
@@ -187,6 +190,8 @@ class HostTest {
   void overdueCallOccupiesSlotUntilServiceReplies() {
     mesh.with(new HostFixture.Policy().inFlight(1)).serve(this::echo);
     FakeCall late = mesh.call(mesh.say("hold").withTimeout(HostFixture.SHORT_DEADLINE));
+    await().until(() -> !held.isEmpty());
+    mesh.skipToDeadline(late);
     assertThat(late.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     FakeCall next = mesh.call(mesh.say("next").withTimeout(Duration.ofMillis(300)));
     assertThat(next.awaitRefusal()).isEqualTo(RefusalReason.OVERLOADED);

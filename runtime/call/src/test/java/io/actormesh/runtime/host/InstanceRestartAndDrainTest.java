@@ -119,6 +119,9 @@ class InstanceRestartAndDrainTest {
     FakeCall lost =
         mesh.call(mesh.say("unheld").withTimeout(HostFixture.SHORT_DEADLINE.multipliedBy(2)));
     mesh.call(mesh.say("throw"));
+    await().until(() -> startCount.get() == 2);
+
+    mesh.skipToDeadline(lost);
 
     assertThat(lost.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     assertThat(rejectionDetail(lost))

@@ -283,6 +283,7 @@ class SupervisionTest {
     FakeCall watching = MESH.call(call("k", "watch").withTimeout(Duration.ofSeconds(2)));
     await().untilAsserted(() -> assertThat(events).containsExactly("setup", "PreRestart", "setup"));
     assertThat(run("count").awaitReply()).isEqualTo("1");
+    MESH.skipToDeadline(watching);
     watching.awaitRefusal();
   }
 

@@ -113,6 +113,7 @@ class ReplyRefTest {
     await().until(() -> !refs.isEmpty());
     InternalActorRef ref = (InternalActorRef) Adapter.toClassic(refs.get(0));
     ActorPath path = ref.path();
+    mesh.skipToDeadline(call);
     assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
 
     ref.provider().resolveActorRef(path).tell("late", ref);
@@ -126,6 +127,8 @@ class ReplyRefTest {
   void canBeForwardedAfterDeadline() {
     mesh.serve(this::storingReplyRefs);
     FakeCall call = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
+    await().until(() -> !refs.isEmpty());
+    mesh.skipToDeadline(call);
     assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     InternalActorRef ref = (InternalActorRef) Adapter.toClassic(refs.get(0));
 
@@ -212,6 +215,7 @@ class ReplyRefTest {
     TestProbe<Object> probe = mesh.kit.createTestProbe();
     watcher(refs.get(0), probe.ref());
     probe.expectMessage("watching");
+    mesh.skipToDeadline(call);
     assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     probe.expectMessage("terminated");
   }

@@ -87,6 +87,7 @@ class ServedLimitsTest {
 
     replyRefs.get(0).tell("done");
     assertThat(first.awaitReply()).isEqualTo("done");
+    mesh.skipToDeadline(second);
     assertThat(second.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
     await().until(() -> limitStats().inFlight() == 0);
     // A call that was admitted under a limit releases its slot even if the limit has since been
