@@ -55,11 +55,11 @@ class ConsumerMigrationTest {
   @Test
   @Tag("extended")
   void releasedPostgresDatabaseKeepsPendingEventsAcrossDumpAndRestore() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      load(server.url(), "format-1-postgresql.sql");
-      RegisteredConsumer consumer = migrate(server.url(), Database.POSTGRESQL);
+    try (PostgresDatabase postgres = PostgresDatabase.create()) {
+      load(postgres.url(), "format-1-postgresql.sql");
+      RegisteredConsumer consumer = migrate(postgres.url(), Database.POSTGRESQL);
 
-      try (PostgresServer restored = server.dumpAndRestore()) {
+      try (PostgresServer restored = PostgresServer.restore(postgres)) {
         checkResumed(restored.url(), consumer);
         restored.execute("alter table event_journal disable trigger actormesh_capture");
         checkMissingTriggerIsReported(restored.url(), consumer);
@@ -132,23 +132,23 @@ class ConsumerMigrationTest {
   @Test
   @Tag("extended")
   void customNamesAndSchemaWorkOnPostgres() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      server.execute("create schema mesh");
+    try (PostgresDatabase postgres = PostgresDatabase.create()) {
+      postgres.execute("create schema mesh");
       checkCustomNames(
-          server.url() + "?currentSchema=mesh", Schema.persistence(Database.POSTGRESQL));
-      assertThat(server.count("mesh.actormesh_pending")).isEqualTo(1);
+          postgres.url() + "?currentSchema=mesh", Schema.persistence(Database.POSTGRESQL));
+      assertThat(postgres.count("mesh.actormesh_pending")).isEqualTo(1);
       // This session's search path lacks the schema, and the trigger must still find its tables.
-      server.execute("delete from \"Shop\".\"Events\"");
-      assertThat(server.count("mesh.actormesh_deferred_deletion")).isEqualTo(1);
-      server.execute(
+      postgres.execute("delete from \"Shop\".\"Events\"");
+      assertThat(postgres.count("mesh.actormesh_deferred_deletion")).isEqualTo(1);
+      postgres.execute(
           """
           insert into "Shop"."Events" ("Entity", "number", writer, write_timestamp,
               adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
             values ('cart|b', 1, 'other', 1, '', 20, '', '')
           """);
-      assertThat(server.count("mesh.actormesh_pending")).isEqualTo(2);
+      assertThat(postgres.count("mesh.actormesh_pending")).isEqualTo(2);
 
-      try (ConsumerFixture otherSchema = new ConsumerFixture(server.url(), true, CUSTOM_NAMES)) {
+      try (ConsumerFixture otherSchema = new ConsumerFixture(postgres.url(), true, CUSTOM_NAMES)) {
         assertThatThrownBy(() -> otherSchema.register("audit", CARTS, false))
             .hasMessageContaining("not in the search path");
       }
@@ -181,8 +181,8 @@ class ConsumerMigrationTest {
   @Test
   @Tag("extended")
   void firstRegistrationDoesNotBlockWritesBehindAnOpenInsert() throws Exception {
-    try (PostgresServer server = PostgresServer.start();
-        ConsumerFixture db = new ConsumerFixture(server.url());
+    try (PostgresDatabase postgres = PostgresDatabase.create();
+        ConsumerFixture db = new ConsumerFixture(postgres.url());
         Connection held = db.begin()) {
       ConsumerRegistration registration = new ConsumerRegistration("mail", CARTS, true);
       ConsumerFixture.insert(held, CARTS, "slow", 1);
@@ -200,21 +200,23 @@ class ConsumerMigrationTest {
   @Tag("extended")
   void triggersAreCreatedOnceByTheOwnerAndOtherRolesKeepWriting() throws Exception {
     String triggers = "select oid from pg_trigger where not tgisinternal order by oid";
-    try (PostgresServer server = PostgresServer.start();
-        ConsumerFixture db = new ConsumerFixture(server.url());
-        Connection app = Sql.connect(server.url())) {
-      Sql.execute(server.url(), PrintTables.script("postgresql", "idempotency-keys"));
-      server.execute(
+    try (PostgresDatabase postgres = PostgresDatabase.create();
+        ConsumerFixture db = new ConsumerFixture(postgres.url());
+        Connection app = Sql.connect(postgres.url())) {
+      Sql.execute(postgres.url(), PrintTables.script("postgresql", "idempotency-keys"));
+      String role = postgres.name() + "_app";
+      postgres.execute(
           """
-          create role app;
-          grant create on schema public to app;
-          grant select, insert, update, delete on all tables in schema public to app;
-          grant usage on all sequences in schema public to app
-          """);
-      Jdbc.execute(app, "set role app");
+          create role %1$s;
+          grant create on schema public to %1$s;
+          grant select, insert, update, delete on all tables in schema public to %1$s;
+          grant usage on all sequences in schema public to %1$s
+          """
+              .formatted(role));
+      Jdbc.execute(app, "set role " + role);
       db.persist(CARTS, "a", "one");
       assertThat(db.store().cleanUp()).isFalse();
-      StateSettings settings = new StateSettings(server.url(), "app", "", folder, 1, true);
+      StateSettings settings = new StateSettings(postgres.url(), role, "", folder, 1, true);
       SqlTemplate journal = ConsumerSchema.journal(db.kit.system().settings().config());
       ConsumerTables tables = new ConsumerTables(Database.POSTGRESQL, journal, settings);
       assertThatThrownBy(() -> tables.ensure(app))

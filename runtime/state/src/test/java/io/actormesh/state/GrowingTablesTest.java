@@ -65,7 +65,7 @@ class GrowingTablesTest {
 
   @Test
   void statementsPlannedOnEmptyTablesDoNotScanWholeTables() throws Exception {
-    try (PostgresServer database = PostgresServer.start()) {
+    try (PostgresDatabase database = PostgresDatabase.create()) {
       StateSettings settings =
           new StateSettings(database.url(), "shop", "", Path.of("unused"), 1, true);
       JdbcStateStore store = new JdbcStateStore();
@@ -88,7 +88,8 @@ class GrowingTablesTest {
 
       // PostgreSQL may not publish the scan statistics of a connection until the connection is
       // closed.
-      await().until(() -> database.count("pg_stat_activity where datname = 'postgres'") == 1);
+      await()
+          .until(() -> database.count("pg_stat_activity where datname = current_database()") == 1);
       List<String> fullyScanned = new ArrayList<>();
       for (String table : TABLES) {
         if (database.count(FULL_SCAN_QUERY.replace("?", table)) > 0) {

@@ -102,8 +102,8 @@ class JournalMigrationTest {
 
   @Test
   void postgresql() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      url = server.url();
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      url = database.url();
       plugins = PLUGINS.formatted("Postgres", url, "org.postgresql.Driver");
       migrate();
     }

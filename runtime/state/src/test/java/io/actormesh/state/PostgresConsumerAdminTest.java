@@ -6,19 +6,19 @@ import org.junit.jupiter.api.Tag;
 /** Tests the admin operations of consumers on PostgreSQL. */
 @Tag("extended")
 class PostgresConsumerAdminTest extends ConsumerAdminTest {
-  private @Nullable PostgresServer server;
+  private @Nullable PostgresDatabase database;
 
   @Override
   String startDatabase() throws Exception {
-    PostgresServer started = PostgresServer.start();
-    server = started;
-    return PostgresServer.settings(started.url());
+    PostgresDatabase started = PostgresDatabase.create();
+    database = started;
+    return started.settings();
   }
 
   @Override
   void stopDatabase() {
-    if (server != null) {
-      server.close();
+    if (database != null) {
+      database.close();
     }
   }
 }

@@ -6,19 +6,19 @@ import org.junit.jupiter.api.Tag;
 /** Tests the delivery of events on PostgreSQL. */
 @Tag("extended")
 class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
-  private @Nullable PostgresServer server;
+  private @Nullable PostgresDatabase database;
 
   @Override
   String startDatabase() throws Exception {
-    PostgresServer started = PostgresServer.start();
-    server = started;
+    PostgresDatabase started = PostgresDatabase.create();
+    database = started;
     return started.url();
   }
 
   @Override
   void stopDatabase() {
-    if (server != null) {
-      server.close();
+    if (database != null) {
+      database.close();
     }
   }
 }

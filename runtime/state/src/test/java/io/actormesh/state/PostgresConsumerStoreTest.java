@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Timeout;
 @Tag("extended")
 class PostgresConsumerStoreTest {
 
-  private static PostgresServer server;
+  private static PostgresDatabase database;
   private static ConsumerFixture fixture;
 
   @BeforeAll
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
-    server = PostgresServer.start();
-    fixture = new ConsumerFixture(server.url());
+    database = PostgresDatabase.create();
+    fixture = new ConsumerFixture(database.url());
   }
 
   @AfterAll
@@ -36,8 +36,8 @@ class PostgresConsumerStoreTest {
     if (fixture != null) {
       fixture.close();
     }
-    if (server != null) {
-      server.close();
+    if (database != null) {
+      database.close();
     }
   }
 
@@ -46,7 +46,7 @@ class PostgresConsumerStoreTest {
     fixture.register("any", ConsumerFixture.newSource(), false);
     SplittableRandom random = new SplittableRandom(1);
     int[] bounds = {0x80, 0xd800, Character.MAX_CODE_POINT};
-    try (Connection connection = Sql.connect(server.url())) {
+    try (Connection connection = Sql.connect(database.url())) {
       for (int i = 0; i < 1000; i++) {
         int[] codePoints =
             random
@@ -72,9 +72,7 @@ class PostgresConsumerStoreTest {
       String update = "update actormesh_pending set next_attempt = 0 where consumer_id = ?";
       Jdbc.update(retry, update, consumer.id());
       var stored = CompletableFuture.runAsync(() -> fixture.store().acknowledge(consumer, handled));
-      await()
-          .atMost(60, TimeUnit.SECONDS)
-          .until(() -> server.count("pg_locks where not granted") > 0);
+      await().atMost(60, TimeUnit.SECONDS).until(() -> database.blockedSessions() > 0);
       retry.commit();
       stored.get(60, TimeUnit.SECONDS);
     }

@@ -20,18 +20,18 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class PostgresIdempotencyTest extends IdempotencyContract {
 
-  private @Nullable PostgresServer server;
+  private @Nullable PostgresDatabase database;
 
   @Override
   String startDatabase() throws Exception {
-    server = PostgresServer.start();
-    return server.url();
+    database = PostgresDatabase.create();
+    return database.url();
   }
 
   @Override
   void stopDatabase() {
-    if (server != null) {
-      server.close();
+    if (database != null) {
+      database.close();
     }
   }
 

@@ -44,14 +44,14 @@ class PostgresJournalTest {
   /** A string with characters that have a special meaning in PostgreSQL arrays and statements. */
   private static final String SPECIAL_CHARACTERS = "a'b\"c\\d,{e} NULL; ü€😀";
 
-  private static PostgresServer database;
+  private static PostgresDatabase database;
   private static ActorTestKit meshKit;
   private static ActorTestKit pluginKit;
 
   @BeforeAll
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
-    database = PostgresServer.start();
+    database = PostgresDatabase.create();
     new JdbcStateStore().prepare(settings());
     meshKit = kit("");
     pluginKit = kit("class = " + JdbcAsyncWriteJournal.class.getName());
@@ -238,7 +238,7 @@ class PostgresJournalTest {
 
       assertThatThrownBy(() -> add(actor, "late")).hasMessageContaining("actor stopped");
 
-      await().until(() -> database.count("pg_locks where not granted") == 0);
+      await().until(() -> database.blockedSessions() == 0);
     }
     assertThat(add(notes(meshKit, "locked"), "two")).containsExactly("one", "two");
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests operational scenarios such as slow writes, schema setup and password rotation. Each test
- * uses its own database on a shared server.
+ * uses its own database. The server is private, because one test changes its authentication rules.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("extended")
@@ -52,13 +52,9 @@ class PostgresOperationsTest {
     }
   }
 
-  private static String url(String database) {
-    return "jdbc:postgresql://127.0.0.1:" + server.port() + "/" + database;
-  }
-
   private static String create(String database) throws SQLException {
     server.execute("create database " + database);
-    return url(database);
+    return server.url(database);
   }
 
   @Test
@@ -125,7 +121,8 @@ class PostgresOperationsTest {
   @Test
   void nodeWaitsForMissingDatabaseAndThenCreatesTables() throws Exception {
     CompletableFuture<Diaries> starting =
-        CompletableFuture.supplyAsync(() -> new Diaries(1, PostgresServer.settings(url("late"))));
+        CompletableFuture.supplyAsync(
+            () -> new Diaries(1, PostgresServer.settings(server.url("late"))));
     await()
         .atMost(60, SECONDS)
         .until(() -> server.log().contains("database \"late\" does not exist"));

@@ -6,18 +6,18 @@ import org.junit.jupiter.api.Tag;
 @Tag("extended")
 class PostgresRedeliveryTest extends RedeliveryContract {
 
-  private @Nullable PostgresServer server;
+  private @Nullable PostgresDatabase database;
 
   @Override
   String startDatabase() throws Exception {
-    server = PostgresServer.start();
-    return server.url();
+    database = PostgresDatabase.create();
+    return database.url();
   }
 
   @Override
   void stopDatabase() throws Exception {
-    if (server != null) {
-      server.close();
+    if (database != null) {
+      database.close();
     }
   }
 }

@@ -35,13 +35,13 @@ class PostgresSnapshotTest {
   private static final String EMPTY = "empty";
   private static final String FAILED = "failed";
 
-  private static PostgresServer database;
+  private static PostgresDatabase database;
   private static ActorTestKit kit;
 
   @BeforeAll
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void start() throws Exception {
-    database = PostgresServer.start();
+    database = PostgresDatabase.create();
     StateSettings settings =
         new StateSettings(database.url(), "shop", "", Path.of("unused"), 4, true);
     new JdbcStateStore().prepare(settings);

@@ -79,7 +79,12 @@ class PostgresStallsTest {
 
   private static void setStandby(PostgresServer server, String name) throws SQLException {
     server.execute("alter system set synchronous_standby_names = '" + name + "'");
-    server.execute("select pg_reload_conf(), pg_sleep(1)");
+    server.execute("select pg_reload_conf()");
+    String setting =
+        "pg_settings where name = 'synchronous_standby_names' and setting = '" + name + "'";
+    await().atMost(30, SECONDS).until(() -> server.count(setting) > 0);
+    // The checkpointer applies this setting to all sessions, and does so before a checkpoint.
+    server.execute("checkpoint");
   }
 
   private static String check(MeshCluster mesh) {
@@ -126,17 +131,22 @@ class PostgresStallsTest {
 
   @Test
   void userWithoutDdlRightsIsGrantedAccessAndWarnedOfProblems() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      server.execute(PrintTables.script("postgresql") + "drop table actormesh_idempotency_key");
-      server.execute(
-          "create role app login; grant all on all tables in schema public to app;"
-              + " grant all on all sequences in schema public to app;"
-              + " alter role app set default_transaction_isolation = serializable");
-      server.execute(PrintTables.script("postgresql", "idempotency-keys"));
-      server.execute(
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      String role = database.name() + "_app";
+      database.execute(PrintTables.script("postgresql") + "drop table actormesh_idempotency_key");
+      database.execute(
+          """
+          create role %1$s login;
+          grant all on all tables in schema public to %1$s;
+          grant all on all sequences in schema public to %1$s;
+          alter role %1$s set default_transaction_isolation = serializable
+          """
+              .formatted(role));
+      database.execute(PrintTables.script("postgresql", "idempotency-keys"));
+      database.execute(
           PrintTables.script("postgresql", "consumers") + "drop table actormesh_consumer_pause");
-      try (MeshCluster mesh = start(server.settings() + "\nactormesh.state.user = app");
-          Connection old = Sql.connect(server.url())) {
+      try (MeshCluster mesh = start(database.settings() + "\nactormesh.state.user = " + role);
+          Connection old = Sql.connect(database.url())) {
         assertThat(get(book(mesh.client(EVENTS), "ann", "", 1))).isOne();
         mesh.awaitConsumers();
         assertThat(ViewAdmin.select(mesh, "show transaction_isolation"))
@@ -145,13 +155,13 @@ class PostgresStallsTest {
             () -> mesh.node(0).consumers().change("audit", ConsumerChange.PAUSE, "", 0);
         assertThat(Stages.cause(pause.get()))
             .hasMessageContaining("PrintTables postgresql consumers");
-        server.execute(PrintTables.script("postgresql", "consumers"));
+        database.execute(PrintTables.script("postgresql", "consumers"));
         get(pause.get());
         assertThat(check(mesh)).doesNotContain("GRANT", "old transaction");
 
-        server.execute("revoke insert on actormesh_idempotency_key from app");
+        database.execute("revoke insert on actormesh_idempotency_key from " + role);
         Jdbc.execute(old, "begin isolation level repeatable read; select 1");
-        server.execute(
+        database.execute(
             "do $$ begin for i in 1..6000 loop perform txid_current(); commit; end loop; end $$");
 
         await()
@@ -160,7 +170,8 @@ class PostgresStallsTest {
                 () ->
                     assertThat(check(mesh))
                         .contains(
-                            "GRANT INSERT ON actormesh_idempotency_key TO app", "old transaction"));
+                            "GRANT INSERT ON actormesh_idempotency_key TO " + role,
+                            "old transaction"));
       }
     }
   }

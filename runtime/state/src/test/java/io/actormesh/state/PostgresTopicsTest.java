@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Tag;
 @Tag("extended")
 class PostgresTopicsTest extends TopicDeliveryContract {
 
-  private @Nullable PostgresServer database;
+  private @Nullable PostgresDatabase database;
 
   @Override
   String startDatabase() throws Exception {
-    database = PostgresServer.start();
+    database = PostgresDatabase.create();
     return database.url();
   }
 

@@ -40,8 +40,8 @@ class ReleasedDataTest {
   @Test
   @Tag("extended")
   void postgresql() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      check(server.url(), "format-1-postgresql.sql");
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      check(database.url(), "format-1-postgresql.sql");
     }
   }
 

@@ -34,8 +34,8 @@ class ReminderTableTest {
       check(MEMORY, "sa", check);
       return;
     }
-    try (PostgresServer server = PostgresServer.start()) {
-      check(server.url(), "shop", check);
+    try (PostgresDatabase postgres = PostgresDatabase.create()) {
+      check(postgres.url(), "shop", check);
     }
   }
 

@@ -74,7 +74,7 @@ class ReplacedNodesTest {
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void noCallFailsAndNoEventIsLostOrDuplicated(JvmMesh mesh) throws Exception {
-    try (PostgresServer database = PostgresServer.start()) {
+    try (PostgresServer database = PostgresServer.startWithFsync()) {
       archiveClasses(database);
       mesh.start(IntStream.range(0, NODES).mapToObj(index -> node(mesh, index, database)).toList());
       MeshNode driver = SingleWriterTest.driver(mesh);

@@ -35,7 +35,7 @@ class SingleWriterTest {
   @Timeout(value = 8, unit = TimeUnit.MINUTES)
   void acknowledgedItemsAreNeitherLostNorDuplicatedDespiteNodeFailures(JvmMesh mesh)
       throws Exception {
-    try (PostgresServer database = PostgresServer.start()) {
+    try (PostgresDatabase database = PostgresDatabase.create()) {
       List<JvmNode> nodes =
           mesh.start(
               Stream.of("one", "two", "three").map(name -> node(mesh, name, database)).toList());
@@ -67,7 +67,7 @@ class SingleWriterTest {
     }
   }
 
-  static JvmNodeBuilder node(JvmMesh mesh, String name, PostgresServer database) {
+  static JvmNodeBuilder node(JvmMesh mesh, String name, PostgresDatabase database) {
     return mesh.node(name)
         .jvm("-Dactormesh.drain.quiet-period=100ms")
         .env("MESH_STATE_URL", database.url())
@@ -100,7 +100,8 @@ class SingleWriterTest {
   }
 
   /** Replaces a node as in a rolling update, and asserts that no call fails. */
-  private static void replace(JvmMesh mesh, JvmNode node, PostgresServer database, CartLoad load) {
+  private static void replace(
+      JvmMesh mesh, JvmNode node, PostgresDatabase database, CartLoad load) {
     long startNanos = System.nanoTime();
     node.sigterm();
     assertThat(node.awaitEnd(TIMEOUT)).isIn(0, 143);

@@ -81,8 +81,8 @@ class ViewResilienceTest {
 
   @Test
   void viewIsBuiltOnPostgres() throws Exception {
-    try (PostgresServer server = PostgresServer.start()) {
-      check(server.url());
+    try (PostgresDatabase database = PostgresDatabase.create()) {
+      check(database.url());
     }
   }
 

@@ -44,8 +44,8 @@ class ViewScanCostTest {
   @Test
   @Tag("extended")
   void onPostgres() throws Exception {
-    try (PostgresServer server = PostgresServer.start();
-        Connection connection = Sql.connect(server.url())) {
+    try (PostgresDatabase postgres = PostgresDatabase.create();
+        Connection connection = Sql.connect(postgres.url())) {
       Jdbc.update(connection, PostgresSession.INIT_SQL);
       assertFewRowsAreRead(
           connection,

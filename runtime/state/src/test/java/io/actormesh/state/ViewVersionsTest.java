@@ -96,7 +96,7 @@ class ViewVersionsTest {
   @Test
   @Timeout(value = 3, unit = MINUTES)
   void versionIsReplacedAndRetiredOnPostgres() throws Exception {
-    try (PostgresServer database = PostgresServer.start()) {
+    try (PostgresDatabase database = PostgresDatabase.create()) {
       replaceAndRetireVersion(database.settings());
     }
   }

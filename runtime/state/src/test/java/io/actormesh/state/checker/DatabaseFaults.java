@@ -12,7 +12,7 @@ final class DatabaseFaults {
 
   /** Crashes the server under load, and starts it again after requests have failed. */
   static String restart(Run run) throws Exception {
-    PostgresServer database = run.deployment().database();
+    PostgresServer database = run.deployment().server();
     String unavailable = FailureCode.STATE_UNAVAILABLE.code();
     int failedBefore = run.client().errors(unavailable);
     int logLength = database.log().length();

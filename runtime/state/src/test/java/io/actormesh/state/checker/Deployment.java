@@ -3,6 +3,7 @@ package io.actormesh.state.checker;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.PostgresServer;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.UnusedPorts;
@@ -18,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL server. */
+/** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL database. */
 final class Deployment implements AutoCloseable {
 
   /** The timeout of every wait, which allows for a heavily loaded machine. */
@@ -30,18 +31,23 @@ final class Deployment implements AutoCloseable {
   private final DeliveryLog log;
   private final List<JvmNode> nodes = new CopyOnWriteArrayList<>();
   private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
-  private volatile PostgresServer database;
+  private volatile PostgresDatabase database;
   private int release = 1;
   private UnaryOperator<JvmNodeBuilder> library = UnaryOperator.identity();
 
-  /** Creates a deployment without nodes. Closing it also stops the database. */
-  Deployment(PostgresServer database, DeliveryLog log) {
+  /** Creates a deployment without nodes. Closing it also closes the database. */
+  Deployment(PostgresDatabase database, DeliveryLog log) {
     this.database = database;
     this.log = log;
   }
 
-  PostgresServer database() {
+  PostgresDatabase database() {
     return database;
+  }
+
+  /** Returns the database as a server, which the test must have started for itself. */
+  PostgresServer server() {
+    return (PostgresServer) database;
   }
 
   /** Returns the nodes that have become ready and have not been stopped. */
@@ -129,8 +135,8 @@ final class Deployment implements AutoCloseable {
 
   /** Replaces the database server with a new server that is restored from a dump. */
   void moveDatabase() throws IOException, InterruptedException {
-    try (PostgresServer previous = database) {
-      database = previous.dumpAndRestore();
+    try (PostgresDatabase previous = database) {
+      database = PostgresServer.restore(previous);
     }
   }
 

@@ -3,7 +3,7 @@ package io.actormesh.state.checker;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.state.PostgresServer;
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.checker.History.Destination;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
@@ -61,7 +61,7 @@ class EventsUpgradeTest {
     String released =
         EarlierRelease.classPathWith("74b6f80b", List.of(ReleasedNode.class, Account.class));
     DeliveryLog log = new DeliveryLog(directory);
-    try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
+    try (Deployment deployment = new Deployment(PostgresDatabase.create(), log)) {
       Run run = Run.of(deployment, log, 0);
       try (Checker checker = new Checker(run)) {
         check(checker, run, released, nodes);

@@ -2,7 +2,7 @@ package io.actormesh.state.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.state.PostgresServer;
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.Sql;
 import io.actormesh.state.checker.Workload.TrackedWrite;
 import java.sql.Connection;
@@ -31,7 +31,7 @@ final class HeldCommit {
       "pg_locks where locktype = 'advisory' and objid = 4711 and not granted";
 
   private final Run run;
-  private final PostgresServer database;
+  private final PostgresDatabase database;
   private final Connection lock;
   private final TrackedWrite write;
 
@@ -47,7 +47,7 @@ final class HeldCommit {
    * #finish}.
    */
   static HeldCommit begin(Run run) throws Exception {
-    PostgresServer database = run.deployment().database();
+    PostgresDatabase database = run.deployment().database();
     String account = "held" + run.workload().writeIds().size();
     run.workload().write(account);
     HeldCommit held =

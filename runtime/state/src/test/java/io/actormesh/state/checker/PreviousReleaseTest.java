@@ -2,7 +2,7 @@ package io.actormesh.state.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.state.PostgresServer;
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
@@ -35,7 +35,7 @@ class PreviousReleaseTest {
         EarlierRelease.classPathWith(
             COMMIT, List.of(CheckerNode.class, Account.class, DeliveryLog.class));
     DeliveryLog log = new DeliveryLog(directory);
-    try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
+    try (Deployment deployment = new Deployment(PostgresDatabase.create(), log)) {
       Run run = Run.of(deployment, log, 0);
       try (Checker checker = new Checker(run)) {
         check(checker, run, released);

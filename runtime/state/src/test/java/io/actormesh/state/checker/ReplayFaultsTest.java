@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.actormesh.state.PostgresServer;
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.Wallet;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -32,7 +32,7 @@ class ReplayFaultsTest {
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void everyStepTakesEffectOnceWithItsFirstOutcome(@TempDir Path directory) throws Exception {
     DeliveryLog log = new DeliveryLog(directory);
-    try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
+    try (Deployment deployment = new Deployment(PostgresDatabase.create(), log)) {
       deployment.useApplication(PaymentsNode.class);
       deployment.startCluster();
       place(deployment, 0, ORDERS / 2);

@@ -3,7 +3,7 @@ package io.actormesh.state.checker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.actormesh.runtime.view.View;
-import io.actormesh.state.PostgresServer;
+import io.actormesh.state.PostgresDatabase;
 import io.actormesh.state.Sql;
 import java.io.IOException;
 import java.sql.Connection;
@@ -24,9 +24,9 @@ final class StoredData {
     void read(ResultSet row) throws SQLException, IOException;
   }
 
-  private final PostgresServer database;
+  private final PostgresDatabase database;
 
-  StoredData(PostgresServer database) {
+  StoredData(PostgresDatabase database) {
     this.database = database;
   }
 
