@@ -12,6 +12,7 @@ import io.actormesh.state.checker.DeliveryLog.Delivery;
 import io.actormesh.state.checker.History.Destination;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.testkit.jvm.JvmNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,27 +42,32 @@ final class Checker implements AutoCloseable {
 
   /**
    * Starts the cluster and the clients, injects the faults, and returns the acknowledged writes.
+   *
+   * @param commitAge the minimum time for which a commit is held
    */
-  List<Write> inject(List<Fault> faults) throws Exception {
+  List<Write> inject(List<Fault> faults, Duration commitAge) throws Exception {
     run.deployment().startCluster();
     run.workload().start();
     run.awaitProgress();
     for (Fault fault : faults) {
-      inject(fault);
+      inject(fault, commitAge);
     }
     awaitHeldCommit();
     assertThat(run.deployment().nodes()).allMatch(JvmNode::alive);
     return run.workload().stop();
   }
 
-  private void inject(Fault fault) throws Exception {
+  private void inject(Fault fault, Duration commitAge) throws Exception {
     if (Set.of(Fault.HELD_COMMIT, Fault.DATABASE_RESTART, Fault.DUMP_AND_RESTORE).contains(fault)) {
       awaitHeldCommit();
     }
     run.workload().activeFaults.add(fault);
     Callable<String> injection =
         switch (fault) {
-          case HELD_COMMIT -> HeldCommit.begin(run)::finish;
+          case HELD_COMMIT -> {
+            HeldCommit held = HeldCommit.begin(run);
+            yield () -> held.finish(commitAge);
+          }
           case POISON_EVENT -> () -> PoisonEvents.inject(run);
           case KILL -> () -> NodeFaults.kill(run);
           case ROLLING_RESTART -> () -> NodeFaults.rollingRestart(run);

@@ -7,6 +7,7 @@ import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.StartsJvms;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,11 +47,23 @@ class EventFaultsTest {
   // Every wait has its own timeout. This limit only has to allow for many rounds.
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void noEventIsMissedReorderedOrAppliedTwice(@TempDir Path directory) throws Exception {
+    injectFaults(directory, HeldCommit.ABANDONED);
+  }
+
+  /** The commit stays held while nodes are killed and replaced. */
+  @Tag("soak")
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
+  void commitThatIsHeldForAMinuteIsNotMissed(@TempDir Path directory) throws Exception {
+    injectFaults(directory, Duration.ofMinutes(1));
+  }
+
+  private static void injectFaults(Path directory, Duration commitAge) throws Exception {
     DeliveryLog log = new DeliveryLog(directory);
     try (Deployment deployment = new Deployment(PostgresServer.start(), log)) {
       Run run = Run.of(deployment, log, SEED);
       try (Checker checker = new Checker(run)) {
-        check(checker, run);
+        check(checker, run, commitAge);
       } catch (Exception | AssertionError failure) {
         System.out.println(deployment.logs());
         System.out.println("Checker, consumers: " + run.client().consumers("GET", "").body());
@@ -61,8 +74,8 @@ class EventFaultsTest {
     }
   }
 
-  private static void check(Checker checker, Run run) throws Exception {
-    List<Write> writes = checker.inject(faults());
+  private static void check(Checker checker, Run run, Duration commitAge) throws Exception {
+    List<Write> writes = checker.inject(faults(), commitAge);
     // If the backlog never empties, the verdicts show which events are missing.
     Throwable backlog =
         catchThrowable(

@@ -2,7 +2,7 @@ package io.actormesh.state.checker;
 
 /** A fault that the checker injects. */
 enum Fault {
-  HELD_COMMIT("Commit held for a minute"),
+  HELD_COMMIT("Held commit"),
   POISON_EVENT("Poison events"),
   KILL("kill -9"),
   ROLLING_RESTART("Rolling restart"),

@@ -11,13 +11,17 @@ import java.sql.Statement;
 import java.time.Duration;
 
 /**
- * A write of a node whose commit is held for a minute, while later writes commit. A deferred
- * trigger makes the commit wait for an advisory lock. PostgreSQL does not apply the statement
- * timeout to a commit, so the write succeeds long after the node has reported it as failed.
+ * A write of a node whose commit is held while later writes commit. A deferred trigger makes the
+ * commit wait for an advisory lock. PostgreSQL does not apply the statement timeout to a commit, so
+ * the write succeeds after the node has reported it as failed.
  */
 final class HeldCommit {
 
-  private static final Duration DURATION = Duration.ofMinutes(1);
+  /**
+   * The age of a commit whose connection the node has abandoned. The node reports the failure after
+   * 5 seconds, but would still learn of a commit until its socket timeout of 10 seconds.
+   */
+  static final Duration ABANDONED = Duration.ofSeconds(12);
 
   private static final String TRIGGER =
       """
@@ -28,7 +32,8 @@ final class HeldCommit {
       """;
 
   private static final String WAITING =
-      "pg_locks where locktype = 'advisory' and objid = 4711 and not granted";
+      "pg_locks join pg_stat_activity using (pid)"
+          + " where locktype = 'advisory' and objid = 4711 and not granted";
 
   private final Run run;
   private final PostgresDatabase database;
@@ -66,20 +71,21 @@ final class HeldCommit {
             });
   }
 
-  /** Releases the commit after a minute, and returns the evidence that it was held. */
-  String finish() throws Exception {
-    long startNanos = System.nanoTime();
+  /**
+   * Releases the commit when later writes have committed and it has reached the given age. Returns
+   * the evidence that it was held.
+   */
+  String finish(Duration minAge) throws Exception {
     String stored = "event_journal where persistence_id = 'accounts|" + write.account + "'";
     try (lock) {
-      Thread.sleep(DURATION.toMillis() / 2);
+      awaitAge(minAge.dividedBy(2));
       // This retry makes the entity recover a state that lacks the held event.
       sendAndExpectFailure();
       run.awaitProgress();
-      Thread.sleep(Math.max(0, DURATION.toMillis() - (System.nanoTime() - startNanos) / 1_000_000));
+      awaitAge(minAge);
       assertThat(database.count(WAITING)).as("waiting commits").isOne();
       assertThat(database.count(stored)).as("committed events of the held account").isOne();
     }
-    long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
     // No request is sent until the event has arrived, so the mesh has to discover it by itself.
     for (String handler : Run.HANDLERS) {
       run.awaitCondition(
@@ -91,8 +97,13 @@ final class HeldCommit {
     assertThat(later).as("events with a higher journal offset").isPositive();
     write.sendUntilAcknowledged();
     run.workload().write(write.account);
-    return "held for %d s, and delivered although %d events had a higher journal offset"
-        .formatted(seconds, later);
+    return "held for at least %d s, and delivered although %d events had a higher journal offset"
+        .formatted(minAge.toSeconds(), later);
+  }
+
+  private void awaitAge(Duration age) {
+    String old = WAITING + " and xact_start < now() - interval '" + age.toSeconds() + " s'";
+    run.awaitCondition("a commit that has waited for " + age, () -> database.count(old) > 0);
   }
 
   private void sendAndExpectFailure() throws Exception {
