@@ -63,6 +63,7 @@ record Run(
   /** Waits until every handler has received a new write of every regular account. */
   void awaitProgress() {
     Set<String> earlier = workload.writeIds();
+    workload.wakeClients();
     awaitCondition(
         "new writes of all accounts reach all handlers",
         () -> countHandlerAccountPairs(earlier) == HANDLERS.size() * Workload.ACCOUNTS);
@@ -83,6 +84,7 @@ record Run(
    */
   void stallHandlers(List<String> nodes) {
     nodes.forEach(log::stall);
+    workload.wakeClients();
     awaitCondition(
         "stalled deliveries of all handlers",
         () -> stalled(nodes).stream().map(Delivery::handler).toList().containsAll(HANDLERS));

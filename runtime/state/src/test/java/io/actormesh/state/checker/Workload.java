@@ -1,6 +1,7 @@
 package io.actormesh.state.checker;
 
 import static io.actormesh.state.checker.Deployment.TIMEOUT;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.toSet;
 
@@ -19,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -98,6 +100,7 @@ final class Workload implements AutoCloseable {
   private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> clients = new ArrayList<>();
+  private final List<Semaphore> wakeUps = new CopyOnWriteArrayList<>();
   private volatile boolean stopped;
 
   Workload(Client client, Random random) {
@@ -109,11 +112,13 @@ final class Workload implements AutoCloseable {
     for (int i = 0; i < ACCOUNTS; i++) {
       String account = "account" + i;
       Random own = new Random(random.nextLong());
-      clients.add(threads.submit(() -> runClient(account, own)));
+      Semaphore wakeUp = new Semaphore(0);
+      wakeUps.add(wakeUp);
+      clients.add(threads.submit(() -> runClient(account, own, wakeUp)));
     }
   }
 
-  private boolean runClient(String account, Random own) throws Exception {
+  private boolean runClient(String account, Random own, Semaphore wakeUp) throws Exception {
     while (!stopped) {
       pause.readLock().lock();
       try {
@@ -129,9 +134,14 @@ final class Workload implements AutoCloseable {
       } finally {
         pause.readLock().unlock();
       }
-      Thread.sleep(own.nextInt(MAX_PAUSE_MILLIS));
+      var unused = wakeUp.tryAcquire(own.nextInt(MAX_PAUSE_MILLIS), MILLISECONDS);
     }
     return true;
+  }
+
+  /** Makes each client start its next burst without a pause. */
+  void wakeClients() {
+    wakeUps.forEach(Semaphore::release);
   }
 
   /** Creates a write without sending it. The writes of one account must not overlap. */
@@ -188,6 +198,7 @@ final class Workload implements AutoCloseable {
   /** Stops the clients after their current burst, and returns all writes. */
   List<Write> stop() throws Exception {
     stopped = true;
+    wakeClients();
     for (Future<?> each : clients) {
       each.get(TIMEOUT.toSeconds(), SECONDS);
     }
