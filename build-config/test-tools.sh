@@ -127,26 +127,6 @@ need_grpc_interop() {
     cp "$pom" "$folder/installed-pom.xml"
 }
 
-# Builds an earlier release from its own POMs, and keeps the jars on the test class path of one of its modules.
-# Usage: build_release <commit> <module at that commit>
-build_release() {
-  local folder=$cache/releases/$1
-  local target=$folder/source/$2/target
-  [ ! -d "$folder/lib" ] || return 0
-  git cat-file -e "$1^{commit}" 2>/dev/null || return
-  echo "Building release $1"
-  rm -rf "$folder" && mkdir -p "$folder/source" && git archive "$1" | tar -x -C "$folder/source" || return
-  (cd "$folder/source" && quietly "$folder/build.log" mvn -B -q -Dpublished -Dmaven.test.skip -Dmaven.javadoc.skip \
-    -Dmaven.source.skip -Dspotless.check.skip -Dforbiddenapis.skip -Denforcer.skip -Ddashboard.skip=true -pl "$2" -am \
-    package org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies) || return
-  cp "$target"/*.jar "$target/dependency" && mv "$target/dependency" "$folder/lib" &&
-    find "$folder/source" -name target -prune -exec rm -rf {} +
-}
-
-need_earlier_releases() {
-  build_release ad6db57e runtime/state && build_release 74b6f80b state && build_release d3ca69f testkit
-}
-
 # Provides the given tools. In CI, it exits at once if one is unavailable, because the tests would fail much later.
 # Usage: need_test_tools <name of a need_ function without the prefix>...
 need_test_tools() {

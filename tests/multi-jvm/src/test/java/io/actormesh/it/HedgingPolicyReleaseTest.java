@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.UsesRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -30,16 +31,17 @@ class HedgingPolicyReleaseTest {
   @TempDir private Path folder;
 
   @Test
+  @UsesRelease("d3ca69f")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void earlierReleaseIgnoresAnExistingHedgingPolicyAndRejectsANewOne(JvmMesh mesh)
-      throws Exception {
-    String earlierClassPath = EarlierRelease.classPath("d3ca69f", "TallyNode", "Ledger");
+  void earlierReleaseIgnoresAnExistingHedgingPolicyAndRejectsANewOne(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    String[] earlierRelease = release.jvmOptions("TallyNode", "Ledger");
     JvmNode current = node(mesh, 0).launch();
     current.awaitReady(TIMEOUT);
     Http.Response accepted = Http.put(current.adminUri(POLICY), HEDGING);
     assertThat(accepted.status()).as(accepted.body()).isEqualTo(200);
 
-    JvmNode earlier = node(mesh, 1).jvm("-cp", earlierClassPath).launch();
+    JvmNode earlier = node(mesh, 1).jvm(earlierRelease).launch();
     earlier.awaitReady(TIMEOUT);
     Http.Response rejected = Http.put(current.adminUri(POLICY), HEDGING + ", deadline = 21 s");
 

@@ -10,6 +10,7 @@ import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Ledger.Entry;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.UsesRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -32,17 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Performs a rolling upgrade from an earlier release to the current one, and then a rollback. HTTP
  * requests and policy changes continue throughout, so both cross the release boundary in each
- * direction.
+ * direction. The short forms start with a mesh in which one node is left to upgrade.
  */
 @Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 4)
 @StartsJvms
 class ReleaseUpdateTest {
-
-  /**
-   * The commit of the first release whose files and messages later releases must be able to read.
-   */
-  private static final String EARLIER_COMMIT = "d3ca69f";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration SHORT_INTERVAL = Duration.ofMillis(50);
@@ -52,7 +48,7 @@ class ReleaseUpdateTest {
   private static final String ACCESS_RULES =
       "access { default = allow, rules = [{ deny = [\"service:reports\"] }] }, ";
 
-  /** Log messages about unreadable data. The first is the wording of the earlier release. */
+  /** Log messages about unreadable data. The first is the wording of the first release. */
   private static final String[] DECODING_ERRORS = {
     "cannot be read",
     "failed to decode",
@@ -64,6 +60,23 @@ class ReleaseUpdateTest {
     "this node cannot read"
   };
 
+  /** The size of the mesh, and the numbers of nodes to replace. Other nodes run this build. */
+  private enum Scenario {
+    UPGRADE_LAST_NODE(2, 1, 0),
+    UPGRADE_AND_ROLL_BACK_LAST_NODE(2, 1, 1),
+    UPGRADE_AND_ROLL_BACK_FOUR_NODES(4, 4, 4);
+
+    final int nodes;
+    final int upgrades;
+    final int rollbacks;
+
+    Scenario(int nodes, int upgrades, int rollbacks) {
+      this.nodes = nodes;
+      this.upgrades = upgrades;
+      this.rollbacks = rollbacks;
+    }
+  }
+
   @TempDir private Path dataDirectory;
 
   private final AtomicLong ids = new AtomicLong();
@@ -72,30 +85,47 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
+  @UsesRelease("de42a1c3")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void upgradeFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(JvmMesh mesh) throws Exception {
-    upgradeAndRollBack(mesh, 2);
+  void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+  }
+
+  @Test
+  @UsesRelease("d3ca69f")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void upgradeFromFirstReleaseLosesNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+      throws Exception {
+    check(mesh, release, Scenario.UPGRADE_LAST_NODE);
   }
 
   @Tag("soak")
   @Test
+  @UsesRelease("de42a1c3")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
-  void upgradeAndRollbackOfFourNodesLoseNoCallsOrPolicies(JvmMesh mesh) throws Exception {
-    upgradeAndRollBack(mesh, 4);
+  void upgradeOfFourNodesFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
   }
 
-  private void upgradeAndRollBack(JvmMesh mesh, int size) throws Exception {
-    String[] earlierRelease = {
-      "-cp",
-      EarlierRelease.classPath(EARLIER_COMMIT, "TallyNode", "Ledger"),
-      EarlierRelease.LONG_LINK_TIMEOUT
-    };
-    List<JvmNode> nodes = new ArrayList<>();
-    for (int i = 0; i < size; i++) {
-      JvmNode node = nodeBuilder(mesh, i).jvm(earlierRelease).launch();
-      node.awaitReady(TIMEOUT);
-      nodes.add(node);
+  @Tag("soak")
+  @Test
+  @UsesRelease("d3ca69f")
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeOfFourNodesFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
+  }
+
+  private void check(JvmMesh mesh, EarlierRelease release, Scenario scenario) throws Exception {
+    String[] earlierRelease = release.jvmOptions("TallyNode", "Ledger");
+    List<JvmNodeBuilder> builders = new ArrayList<>();
+    for (int i = 0; i < scenario.nodes; i++) {
+      JvmNodeBuilder node = nodeBuilder(mesh, i);
+      builders.add(i < scenario.upgrades ? node.jvm(earlierRelease) : node);
     }
+    List<JvmNode> nodes = new ArrayList<>(mesh.start(builders));
     available.addAll(nodes);
     changePolicy(nodes.get(0));
     KeepAliveLoad load =
@@ -103,12 +133,12 @@ class ReleaseUpdateTest {
     await().atMost(TIMEOUT).until(() -> load.count() > 200);
 
     long startNanos = System.nanoTime();
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < scenario.upgrades; i++) {
       replace(nodes, i, nodeBuilder(mesh, i));
     }
     double upgradeSeconds = (System.nanoTime() - startNanos) / 1e9;
     int upgradeRequests = load.count();
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < scenario.rollbacks; i++) {
       replace(nodes, i, nodeBuilder(mesh, i).jvm(earlierRelease));
     }
     double rollbackSeconds = (System.nanoTime() - startNanos) / 1e9 - upgradeSeconds;
@@ -118,11 +148,12 @@ class ReleaseUpdateTest {
         mesh.nodes().stream().flatMap(node -> Ledger.read(node.log()).stream()).toList();
     System.out.printf(
         Locale.ROOT,
-        "RESULT upgrade of %d nodes from %s in %.0f s, rollback in %.0f s: %d and %d requests,"
+        "RESULT upgrade of %d nodes from %s in %.0f s, rollback of %d in %.0f s: %d and %d requests,"
             + " %d failed, %d executions, %d policy changes%n",
-        size,
-        EARLIER_COMMIT,
+        scenario.upgrades,
+        release.commit(),
         upgradeSeconds,
+        scenario.rollbacks,
         rollbackSeconds,
         upgradeRequests,
         responses - upgradeRequests,

@@ -6,6 +6,7 @@ import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UnusedPorts;
+import io.actormesh.test.UsesRelease;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -32,9 +33,11 @@ class RemoteClusterPolicyReleaseTest {
   @TempDir private Path folder;
 
   @Test
+  @UsesRelease("d3ca69f")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void earlierReleaseIgnoresExistingRemoteTargetsAndRejectsNewOnes(JvmMesh mesh) throws Exception {
-    String earlierClassPath = EarlierRelease.classPath("d3ca69f", "TallyNode", "Ledger");
+  void earlierReleaseIgnoresExistingRemoteTargetsAndRejectsNewOnes(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    String[] earlierRelease = release.jvmOptions("TallyNode", "Ledger");
     OpenSsl certificates = OpenSsl.in(folder);
     certificates.authority("ca");
     certificates.signed("ca", "east", "/CN=east", "extendedKeyUsage=clientAuth");
@@ -56,7 +59,7 @@ class RemoteClusterPolicyReleaseTest {
     Http.Response accepted = Http.put(current.adminUri(POLICY), targets);
     assertThat(accepted.status()).as(accepted.body()).isEqualTo(200);
 
-    JvmNode earlier = node(mesh, 1).jvm("-cp", earlierClassPath).launch();
+    JvmNode earlier = node(mesh, 1).jvm(earlierRelease).launch();
     earlier.awaitReady(TIMEOUT);
     Http.Response rejected = Http.put(current.adminUri(POLICY), targets + ", deadline = 21 s");
 

@@ -11,57 +11,78 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * The class paths of earlier releases. {@code ./test --all} builds each release from its own POMs,
- * so its nodes run with the dependency versions that they were released with. A release that has
- * not been built is a missing {@linkplain Prerequisites prerequisite}.
+ * An earlier release, which a test obtains with {@link UsesRelease}. It is built from its own POMs,
+ * so its nodes run with the dependency versions that they were released with.
  */
 public final class EarlierRelease {
 
   /**
-   * A JVM option for the nodes of earlier releases. By default, they fail the calls in flight to a
-   * node that is silent for one second, which happens when several JVMs start on two cores.
+   * The releases that by default fail the calls in flight to a node that is silent for one second,
+   * which happens when several JVMs start on two cores.
    */
-  public static final String LONG_LINK_TIMEOUT = "-Dactormesh.link.dead-after=15s";
+  private static final Set<String> SHORT_LINK_TIMEOUT = Set.of("d3ca69f", "74b6f80b", "ad6db57e");
 
-  private EarlierRelease() {}
+  private final String commit;
+  private final Path folder;
 
-  /**
-   * Compiles programs from the sources of a release, and returns a class path with both.
-   *
-   * @param programs the simple names of integration test classes at that commit
-   */
-  public static String classPath(String commit, String... programs) {
-    Path sources = folder(commit).resolve("source/integration-tests/src/test/java/io/actormesh/it");
-    return compile(
-        commit, Stream.of(programs).map(name -> sources.resolve(name + ".java")).toList());
+  EarlierRelease(String commit) {
+    this.commit = commit;
+    this.folder = cache().resolve(commit);
+  }
+
+  /** Returns the directory that has a folder for each release that has been built. */
+  static Path cache() {
+    return InstalledServers.cache().resolve("releases");
+  }
+
+  public String commit() {
+    return commit;
+  }
+
+  boolean isBuilt() {
+    return Files.isDirectory(folder.resolve("lib"));
   }
 
   /**
-   * Compiles test classes of the current module against a release, and returns a class path with
-   * both.
+   * Compiles programs from the sources of this release, and returns the JVM options that run them.
+   *
+   * @param programs the simple names of multi-JVM test classes at that commit
    */
-  public static String classPathWith(String commit, List<Class<?>> programs) {
-    return compile(
-        commit,
-        programs.stream()
+  public String[] jvmOptions(String... programs) {
+    Path module = folder.resolve("source/tests/multi-jvm");
+    Path sources =
+        (Files.isDirectory(module) ? module : folder.resolve("source/integration-tests"))
+            .resolve("src/test/java/io/actormesh/it");
+    return options(Stream.of(programs).map(name -> sources.resolve(name + ".java")).toList());
+  }
+
+  /**
+   * Compiles test classes of the current module against this release, and returns the JVM options
+   * that run them.
+   */
+  public String[] jvmOptionsFor(Class<?>... programs) {
+    return options(
+        Stream.of(programs)
             .map(type -> Path.of("src/test/java", type.getName().replace('.', '/') + ".java"))
             .toList());
   }
 
-  private static Path folder(String commit) {
-    return InstalledServers.cache().resolve("releases").resolve(commit);
+  private String[] options(List<Path> sources) {
+    List<String> options = new ArrayList<>(List.of("-cp", compile(sources)));
+    if (SHORT_LINK_TIMEOUT.contains(commit)) {
+      options.add("-Dactormesh.link.dead-after=15s");
+    }
+    return options.toArray(String[]::new);
   }
 
-  private static String compile(String commit, List<Path> sources) {
-    Path jars = folder(commit).resolve("lib");
-    Prerequisites.require(
-        Files.isDirectory(jars),
-        "release " + commit + ", which ./test --all builds from the Git history");
-    try (Stream<Path> files = Files.list(jars)) {
+  /** Returns a class path with the compiled sources and this release. */
+  private String compile(List<Path> sources) {
+    try (Stream<Path> files = Files.list(folder.resolve("lib"))) {
       String release = files.map(Path::toString).sorted().collect(joining(File.pathSeparator));
       Path classes =
           Files.createTempDirectory(Path.of("target"), "release-" + commit + "-").toAbsolutePath();

@@ -64,9 +64,11 @@ final class Deployment implements AutoCloseable {
     release++;
   }
 
-  /** Makes new nodes run the given application on the class path of an {@link EarlierRelease}. */
-  void useReleasedLibrary(Class<?> main, String classPath) {
-    library = node -> node.main(main).jvm("-cp", classPath, EarlierRelease.LONG_LINK_TIMEOUT);
+  /**
+   * Makes new nodes run the given application with the JVM options of an {@link EarlierRelease}.
+   */
+  void useReleasedLibrary(Class<?> main, String[] jvmOptions) {
+    library = node -> node.main(main).jvm(jvmOptions);
   }
 
   /** Makes new nodes run {@link CheckerNode} with the library of this build. */

@@ -8,6 +8,7 @@ import io.actormesh.state.checker.History.Destination;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.UsesRelease;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Adds consumers, a view, a topic and deduplication to a cluster of commit 74b6f80b in a rolling
- * update, rolls back, and updates again, while a client writes.
+ * update, while a client writes. The long form then rolls back, and updates again.
  */
 @Tag("extended")
 @StartsJvms
@@ -45,26 +46,30 @@ class EventsUpgradeTest {
   }
 
   @Test
+  @UsesRelease("74b6f80b")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void eventsOfOneOldNodeAreNeitherMissedNorAppliedTwice(@TempDir Path directory) throws Exception {
-    upgrade(directory, 1);
+  void eventsOfOneOldNodeAreNeitherMissedNorAppliedTwice(
+      EarlierRelease release, @TempDir Path directory) throws Exception {
+    upgrade(release, directory, 1, false);
   }
 
   @Tag("soak")
   @Test
+  @UsesRelease("74b6f80b")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void eventsOfOldNodesAreNeitherMissedNorAppliedTwice(@TempDir Path directory) throws Exception {
-    upgrade(directory, 3);
+  void eventsOfOldNodesAreNeitherMissedNorAppliedTwice(
+      EarlierRelease release, @TempDir Path directory) throws Exception {
+    upgrade(release, directory, 3, true);
   }
 
-  private void upgrade(Path directory, int nodes) throws Exception {
-    String released =
-        EarlierRelease.classPathWith("74b6f80b", List.of(ReleasedNode.class, Account.class));
+  private void upgrade(EarlierRelease release, Path directory, int nodes, boolean rollBack)
+      throws Exception {
+    String[] released = release.jvmOptionsFor(ReleasedNode.class, Account.class);
     DeliveryLog log = new DeliveryLog(directory);
     try (Deployment deployment = new Deployment(PostgresDatabase.create(), log)) {
       Run run = Run.of(deployment, log, 0);
       try (Checker checker = new Checker(run)) {
-        check(checker, run, released, nodes);
+        check(checker, run, released, nodes, rollBack);
       } catch (Exception | AssertionError failure) {
         System.out.println(deployment.logs());
         throw new AssertionError("Failed requests: " + run.client().errors(), failure);
@@ -72,7 +77,8 @@ class EventsUpgradeTest {
     }
   }
 
-  private void check(Checker checker, Run run, String released, int nodes) throws Exception {
+  private void check(Checker checker, Run run, String[] released, int nodes, boolean rollBack)
+      throws Exception {
     Deployment deployment = run.deployment();
     deployment.useReleasedLibrary(ReleasedNode.class, released);
     deployment.startCluster(nodes);
@@ -86,15 +92,10 @@ class EventsUpgradeTest {
     awaitWrites(run);
     deployment.drain(firstReplaced);
     replace(run, deployment.nodes().subList(0, nodes - 1));
-
-    deployment.useReleasedLibrary(ReleasedNode.class, released);
-    replace(run, deployment.nodes());
+    if (rollBack) {
+      rollBackAndUpdateAgain(run, released);
+    }
     awaitWrites(run);
-    StoredData data = new StoredData(deployment.database());
-    assertThat(data.value("select count(*) from actormesh_pending")).isNotEqualTo("0");
-
-    deployment.useCurrentLibrary();
-    replace(run, deployment.nodes());
     stopped = true;
     client.get(60, SECONDS);
 
@@ -107,6 +108,18 @@ class EventsUpgradeTest {
     System.out.println("RESULT upgrade from 74b6f80b: " + acknowledged.size() + " writes");
     assertThat(run.client().errors()).isEmpty();
     assertThat(Verifier.verify(allowOmission(history, beforeRegistration))).isEmpty();
+  }
+
+  private void rollBackAndUpdateAgain(Run run, String[] released) throws Exception {
+    Deployment deployment = run.deployment();
+    deployment.useReleasedLibrary(ReleasedNode.class, released);
+    replace(run, deployment.nodes());
+    awaitWrites(run);
+    StoredData data = new StoredData(deployment.database());
+    assertThat(data.value("select count(*) from actormesh_pending")).isNotEqualTo("0");
+
+    deployment.useCurrentLibrary();
+    replace(run, deployment.nodes());
   }
 
   /** Writes without idempotency keys, which clients may use only after the update. */

@@ -1,0 +1,22 @@
+package io.actormesh.test;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * The declaration that a test method runs nodes of an earlier release, which it receives as a
+ * parameter of type {@link EarlierRelease}. The release is built before the first test that uses
+ * it, outside that test's timeout, and is then cached. A commit that is not in the Git history is a
+ * missing {@linkplain Prerequisites prerequisite}.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(ReleaseExtension.class)
+public @interface UsesRelease {
+
+  /** Returns the commit, which {@code build-config/build-earlier-release} must know. */
+  String value();
+}
