@@ -74,6 +74,9 @@ public final class EarlierRelease {
 
   private String[] options(List<Path> sources) {
     List<String> options = new ArrayList<>(List.of("-cp", compile(sources)));
+    // A release has no class data sharing archive. Without bytecode verification, its nodes need a
+    // fifth less CPU time to start.
+    options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     if (SHORT_LINK_TIMEOUT.contains(commit)) {
       options.add("-Dactormesh.link.dead-after=15s");
     }
