@@ -88,17 +88,24 @@ final class Deployment implements AutoCloseable {
 
   void startCluster(int size) {
     List<Integer> ports = IntStream.range(0, size).mapToObj(node -> UnusedPorts.next()).toList();
-    List<JvmNode> launched = ports.stream().map(port -> launch(port, ports)).toList();
-    launched.forEach(node -> node.awaitReady(TIMEOUT));
-    nodes.addAll(launched);
+    awaitReady(ports.stream().map(port -> launch(port, ports)).toList());
   }
 
   /** Starts a node that joins the cluster, and waits until it is ready. */
-  JvmNode addNode() {
-    JvmNode node = launch(UnusedPorts.next(), nodes.stream().map(clusterPorts::get).toList());
-    node.awaitReady(TIMEOUT);
-    nodes.add(node);
-    return node;
+  void addNode() {
+    addNodes(1);
+  }
+
+  /** Starts nodes concurrently, and waits until all of them have joined the cluster. */
+  void addNodes(int count) {
+    List<Integer> seeds = nodes.stream().map(clusterPorts::get).toList();
+    awaitReady(
+        IntStream.range(0, count).mapToObj(node -> launch(UnusedPorts.next(), seeds)).toList());
+  }
+
+  private void awaitReady(List<JvmNode> launched) {
+    launched.forEach(node -> node.awaitReady(TIMEOUT));
+    nodes.addAll(launched);
   }
 
   private JvmNode launch(int port, List<Integer> seeds) {

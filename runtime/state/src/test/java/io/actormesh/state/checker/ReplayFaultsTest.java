@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -46,13 +47,12 @@ class ReplayFaultsTest {
                   Optional::isPresent)
               .orElseThrow());
       deployment.nextRelease();
-      for (JvmNode old : deployment.nodes()) {
-        deployment.addNode();
-        deployment.drain(old);
-      }
+      List<JvmNode> previous = deployment.nodes();
+      deployment.addNodes(previous.size());
+      previous.forEach(deployment::drain);
       await()
           .atMost(Deployment.TIMEOUT)
-          .pollInterval(Duration.ofSeconds(1))
+          .pollInterval(Duration.ofMillis(200))
           .until(
               () -> {
                 deployment
