@@ -16,7 +16,9 @@ public final class AwaitilitySettings implements BeforeAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Awaitility.setDefaultPollDelay(Duration.ZERO);
+    // Awaitility has no initial delay if the interval varies. The default delay stays unset, so
+    // that a
+    // test that sets a fixed interval also waits that long before its first poll.
     Awaitility.setDefaultPollInterval(
         (count, previous) -> {
           Duration next = previous.isZero() ? Duration.ofMillis(1) : previous.multipliedBy(2);
