@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress;
 
+import static java.math.BigInteger.ONE;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -12,14 +14,16 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
-import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
@@ -39,13 +43,8 @@ final class TokenIssuer implements AutoCloseable {
   static final String NAME = "https://issuer.test";
   static final String AUDIENCE = "shop-api";
 
-  /**
-   * The issuer's RSA key. All instances share it, because generating a key takes about a second in
-   * a test JVM.
-   */
-  private static final RSAKey ISSUER_KEY = generateRsaKey();
-
-  private static final RSAKey OTHER_KEY = generateRsaKey();
+  private static final RSAKey ISSUER_KEY = rsaKey(105, 179);
+  private static final RSAKey OTHER_KEY = rsaKey(1397, 3177);
 
   final RSAKey rsa;
   final ECKey ec;
@@ -76,12 +75,22 @@ final class TokenIssuer implements AutoCloseable {
     server.start();
   }
 
-  private static RSAKey generateRsaKey() {
-    try {
-      return new RSAKeyGenerator(2048).generate();
-    } catch (JOSEException e) {
-      throw new IllegalStateException(e);
-    }
+  /**
+   * Returns the 2048-bit key whose primes lie the given distances below 2^1024. The key is not
+   * secret. Searching for random primes would take seconds of CPU time in a test JVM.
+   */
+  private static RSAKey rsaKey(int firstDistance, int secondDistance) {
+    BigInteger p = ONE.shiftLeft(1024).subtract(BigInteger.valueOf(firstDistance));
+    BigInteger q = ONE.shiftLeft(1024).subtract(BigInteger.valueOf(secondDistance));
+    BigInteger e = RSAKeyGenParameterSpec.F4;
+    return new RSAKey.Builder(Base64URL.encode(p.multiply(q)), Base64URL.encode(e))
+        .privateExponent(Base64URL.encode(e.modInverse(p.subtract(ONE).multiply(q.subtract(ONE)))))
+        .firstPrimeFactor(Base64URL.encode(p))
+        .secondPrimeFactor(Base64URL.encode(q))
+        .firstFactorCRTExponent(Base64URL.encode(e.modInverse(p.subtract(ONE))))
+        .secondFactorCRTExponent(Base64URL.encode(e.modInverse(q.subtract(ONE))))
+        .firstCRTCoefficient(Base64URL.encode(q.modInverse(p)))
+        .build();
   }
 
   /**
