@@ -64,10 +64,11 @@ public final class RawHttp implements AutoCloseable {
     return this;
   }
 
-  /** Sends the bytes repeatedly until the condition is true or a write fails. */
+  /** Sends the bytes every 100 ms until the condition is true or a write fails. */
   void sendUntil(Callable<Boolean> condition, byte[] bytes) {
     await()
         .atMost(Duration.ofSeconds(20))
+        .pollInterval(Duration.ofMillis(100))
         .until(
             () -> {
               try {
