@@ -320,13 +320,15 @@ class WebSocketTest {
   @Tag("extended")
   void pausedReaderBackpressuresProducerWithoutLosingElements() throws Exception {
     AtomicLong produced = new AtomicLong();
-    int count = 300_000;
+    // Large elements fill the socket buffers with few frames, each of which costs CPU time.
+    String text = "x".repeat(900);
+    int count = 15_000;
     ingress.gateway.replyWith(
         Source.range(1, count)
             .<Object>map(
                 number -> {
                   produced.set(number);
-                  return Feed.Tick.of(number);
+                  return new Feed.Tick(number, text, Optional.empty());
                 })
             .mapMaterializedValue(value -> NotUsed.getInstance()));
     WebSocketClient client = WebSocketClient.openPaused(ingress, "/feeds/a");

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests request streams that clients send as NDJSON bodies. */
 class RequestBodyStreamTest {
@@ -133,8 +135,9 @@ class RequestBodyStreamTest {
                 .runWith(Sink.foreach(item -> read.incrementAndGet()), ingress.system)
                 .thenApply(done -> new Feed.Sum("a", read.get())));
     AtomicLong offered = new AtomicLong();
-    byte[] line = "{\"value\":1}\n".getBytes(StandardCharsets.UTF_8);
-    int count = 2_000_000;
+    // Long lines fill the socket buffers with few chunks, each of which costs CPU time.
+    byte[] line = ("{\"value\":1}" + " ".repeat(900) + "\n").getBytes(StandardCharsets.UTF_8);
+    int count = 26_000;
     BodyPublisher endless =
         BodyPublishers.ofByteArrays(
             () ->
@@ -272,6 +275,7 @@ class RequestBodyStreamTest {
 
   @Test
   @Tag("extended")
+  @Execution(ExecutionMode.CONCURRENT)
   void drainingNodeFailsOpenUploadsWithDrainingError() throws Exception {
     ingress.gateway.respondWith(message -> new CompletableFuture<>());
     try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
