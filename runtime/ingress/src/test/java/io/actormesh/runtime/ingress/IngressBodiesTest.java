@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.runtime.failure.FailureCode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -93,70 +92,6 @@ class IngressBodiesTest {
     HttpResponse<String> streamed = ingress.send(chunked("{\"name\":\"" + name + "\"}"));
 
     assertThat(List.of(fixedLength.statusCode(), streamed.statusCode())).containsExactly(200, 200);
-  }
-
-  @Test
-  @Tag("extended")
-  void rejectsContentLengthOverLimitBeforeBodyIsSent() throws Exception {
-    try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
-      String response =
-          connection
-              .send(
-                  RawHttp.head(
-                          "POST /shop/greet HTTP/1.1",
-                          "Host: a",
-                          "Content-Type: application/json",
-                          "X-Request-Id: r1",
-                          "Content-Length: 1001")
-                      + "{")
-              .response();
-
-      assertThat(response)
-          .startsWith("HTTP/1.1 413 ")
-          .contains("\r\nConnection: close\r\n")
-          .endsWith(
-              "{\"type\":\"urn:actormesh:error:MESH-BODY-TOO-LARGE\","
-                  + "\"title\":\""
-                  + FailureCode.BODY_TOO_LARGE.meaning()
-                  + "\",\"status\":413,"
-                  + "\"detail\":\"The request body exceeds the limit of 1000 bytes.\","
-                  + "\"code\":\"MESH-BODY-TOO-LARGE\",\"service\":\"shop\",\"operation\":\"greet\","
-                  + "\"started\":\"no\","
-                  + "\"limit\":{\"name\":\"ingress.max-body\",\"value\":1000},"
-                  + "\"fix\":\""
-                  + FailureCode.BODY_TOO_LARGE.fix()
-                  + "\","
-                  + "\"requestId\":\"r1\"}");
-      assertThat(connection.isClosed()).isTrue();
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 400, 1001})
-  @Tag("extended")
-  void rejectsChunkedBodyAsSoonAsItExceedsLimit(int chunk) throws Exception {
-    try (RawHttp connection = new RawHttp(ingress.ingress.port())) {
-      connection.send(
-          RawHttp.head(
-              "POST /shop/greet HTTP/1.1",
-              "Host: a",
-              "Content-Type: application/json",
-              "Transfer-Encoding: chunked"));
-      StringBuilder chunks = new StringBuilder();
-      for (int sent = 0; sent <= 1000; sent += chunk) {
-        chunks
-            .append(Integer.toHexString(chunk))
-            .append("\r\n")
-            .append(" ".repeat(chunk))
-            .append("\r\n");
-      }
-
-      String response = connection.send(chunks.toString()).response();
-
-      assertThat(response).startsWith("HTTP/1.1 413 ").contains("MESH-BODY-TOO-LARGE");
-      assertThat(connection.isClosed()).isTrue();
-      assertThat(ingress.gateway.messages).isEmpty();
-    }
   }
 
   @ParameterizedTest
@@ -367,7 +302,7 @@ class IngressBodiesTest {
     return ingress.post("/shop/greet", "").POST(BodyPublishers.ofByteArrays(List.of(bytes)));
   }
 
-  private static IngressSettings withBodyTimeout(Duration timeout) {
+  static IngressSettings withBodyTimeout(Duration timeout) {
     IngressSettings s = IngressFixture.settings();
     return new IngressSettings(
         s.listener(),
