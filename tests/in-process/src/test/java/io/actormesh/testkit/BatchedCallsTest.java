@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.testkit.Greeter.Command;
 import io.actormesh.testkit.Greeter.Greet;
 import io.actormesh.testkit.Greeter.Greeting;
@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,19 +22,19 @@ import org.junit.jupiter.api.Test;
  * Tests that a blocking handler or callback does not hold back the other calls of its burst. Node 0
  * hosts the service.
  */
-@MeshTest(nodes = 2, config = "actormesh.services.greeter.deadline = 60 s")
+@SharesMesh
 @Tag("extended")
 class BatchedCallsTest {
 
+  private static final ServiceContract<Command> CONTRACT =
+      ServiceContract.of("batched", Command.class);
   private static final int BURST = 32;
   private static final String BLOCK = "block";
   private static final Semaphore MAY_CONTINUE = new Semaphore(0);
 
-  @EachNode
-  static void node(MeshNodeBuilder node, int index) {
-    if (index == 0) {
-      node.host(Greeter.CONTRACT, BatchedCallsTest::greeter);
-    }
+  @BeforeAll
+  static void host() throws Exception {
+    SharedMesh.host(CONTRACT, BatchedCallsTest::greeter, "deadline = 60 s");
   }
 
   @Test
@@ -66,8 +67,7 @@ class BatchedCallsTest {
 
   /** Returns a client after enough fast calls for both nodes to batch their work. */
   private static ServiceClient<Command> warmClient(MeshCluster mesh) throws Exception {
-    mesh.awaitVisible("greeter", 1);
-    ServiceClient<Command> client = mesh.node(1).client(Greeter.CONTRACT);
+    ServiceClient<Command> client = mesh.node(1).client(CONTRACT);
     for (int i = 0; i < 300; i++) {
       awaitAll(burst(client));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.testkit.Greeter.Command;
 import io.actormesh.testkit.Greeter.Greet;
 import io.actormesh.testkit.Greeter.Greeting;
@@ -14,11 +14,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests on which thread the futures of a client complete. Node 0 hosts the service. */
-@MeshTest(nodes = 2, config = "actormesh.services.greeter.deadline = 20 s")
+@SharesMesh
 class InlineClientTest {
+
+  private static final ServiceContract<Command> CONTRACT =
+      ServiceContract.of("inline", Command.class);
 
   /**
    * Delays each reply until the callback is registered. Otherwise the callback could run on the
@@ -28,31 +32,27 @@ class InlineClientTest {
 
   private record Callback(String thread, boolean withinCall) {}
 
-  @EachNode
-  static void node(MeshNodeBuilder node, int index) {
-    if (index == 0) {
-      node.host(Greeter.CONTRACT, InlineClientTest::greeter);
-    }
+  @BeforeAll
+  static void host() throws Exception {
+    SharedMesh.host(CONTRACT, InlineClientTest::greeter, "deadline = 20 s");
   }
 
   @Test
   void inlineClientAndDerivedClientsCompleteOnEventLoop(MeshCluster mesh) throws Exception {
-    ServiceClient<Command> client = mesh.node(1).client(Greeter.CONTRACT);
+    ServiceClient<Command> client = mesh.node(1).client(CONTRACT);
     ServiceClient<Command> inline = client.inline().withDeadline(Duration.ofSeconds(20));
-    assertThat(callback(mesh, inline).thread()).contains("-link-");
-    assertThat(callback(mesh, client).thread()).contains("-callback-");
+    assertThat(callback(inline).thread()).contains("-link-");
+    assertThat(callback(client).thread()).contains("-callback-");
   }
 
   @Test
   void callbackOnLocalInstanceThreadDoesNotInheritCallContext(MeshCluster mesh) throws Exception {
-    Callback callback = callback(mesh, mesh.node(0).client(Greeter.CONTRACT).inline());
+    Callback callback = callback(mesh.node(0).client(CONTRACT).inline());
     assertThat(callback.thread()).contains("service");
     assertThat(callback.withinCall()).isFalse();
   }
 
-  private static Callback callback(MeshCluster mesh, ServiceClient<Command> client)
-      throws Exception {
-    mesh.awaitVisible("greeter", 1);
+  private static Callback callback(ServiceClient<Command> client) throws Exception {
     CompletableFuture<Callback> seen =
         client
             .<Greeting>ask(replyTo -> new Greet("Ann", replyTo))

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Tests a reply that contains an enum constant unknown to the caller. Node 0 hosts the new contract
  * version, and node 1 calls it with the old version.
  */
-@MeshTest(nodes = 2)
+@SharesMesh
 @SuppressWarnings("SameNameButDifferent") // Both contract versions use the same type names.
 @Tag("extended")
 class NewConstantTest {
@@ -54,11 +54,9 @@ class NewConstantTest {
     }
   }
 
-  @EachNode
-  static void node(MeshNodeBuilder node, int index) {
-    if (index == 0) {
-      node.host(New.CONTRACT, NewConstantTest::refunded);
-    }
+  @BeforeAll
+  static void host() throws Exception {
+    SharedMesh.host(New.CONTRACT, NewConstantTest::refunded, "");
   }
 
   private static Behavior<New.Command> refunded() {

@@ -3,27 +3,25 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.testkit.Feed.Item;
 import java.util.List;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the streams of a service that runs on the links' event loop and uses the Kryo codec. */
-@MeshTest(nodes = 2, config = "actormesh.services.default { codec = kryo, execution = event-loop }")
+@SharesMesh
 @Tag("extended")
 class StreamsOnEventLoopTest {
 
-  @EachNode
-  static void node(MeshNodeBuilder node, int index) {
-    if (index == 0) {
-      node.host(Feed.CONTRACT, Feed::create);
-    }
+  @BeforeAll
+  static void host() throws Exception {
+    SharedMesh.host(Feed.CONTRACT, Feed::create, "codec = kryo, execution = event-loop");
   }
 
   @ParameterizedTest
