@@ -38,6 +38,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.reactivestreams.Subscriber;
 
 /** Tests the ingress's routes to external gRPC services. */
@@ -282,21 +284,27 @@ class ProxyGrpcTest {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void streamEndsIfItsServerIsSilentButNotIfItIsOnlyQuiet() throws Exception {
-    try (TcpRelay network = new TcpRelay(server.port, Duration.ZERO);
-        MeshCluster proxy =
-            MeshCluster.builder().nodes(1).config(CONFIG.formatted(network.port())).start()) {
-      GrpcCall quiet = new GrpcCall(mesh, "Quiet", "", subscriber -> {});
-      GrpcCall lost = new GrpcCall(proxy, "Quiet", "", subscriber -> {});
-      await().until(() -> server.openStreams.get() == 2);
+    // The test waits for more than 20 s, so it runs beside the others with its own server.
+    ProxiedGrpcServer ownServer = new ProxiedGrpcServer(loops);
+    try (MeshCluster direct =
+        MeshCluster.builder().nodes(1).config(CONFIG.formatted(ownServer.port)).start()) {
+      try (TcpRelay network = new TcpRelay(ownServer.port, Duration.ZERO);
+          MeshCluster proxy =
+              MeshCluster.builder().nodes(1).config(CONFIG.formatted(network.port())).start()) {
+        GrpcCall quiet = new GrpcCall(direct, "Quiet", "", subscriber -> {});
+        GrpcCall lost = new GrpcCall(proxy, "Quiet", "", subscriber -> {});
+        await().until(() -> ownServer.openStreams.get() == 2);
 
-      network.silenceOpenConnections();
+        network.silenceOpenConnections();
 
-      await().atMost(Duration.ofMinutes(1)).until(lost::isDone);
-      assertThat(lost.status().get("grpc-status")).isEqualTo("14");
-      await().during(Duration.ofSeconds(2)).until(() -> !quiet.isDone());
-      quiet.exchange.cancel();
+        await().atMost(Duration.ofMinutes(1)).until(lost::isDone);
+        assertThat(lost.status().get("grpc-status")).isEqualTo("14");
+        await().during(Duration.ofSeconds(2)).until(() -> !quiet.isDone());
+        quiet.exchange.cancel();
+      }
+      await().until(() -> ownServer.openStreams.get() == 0);
     }
-    await().until(() -> server.openStreams.get() == 0);
   }
 }

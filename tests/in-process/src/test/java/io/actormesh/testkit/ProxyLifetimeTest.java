@@ -19,12 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how long a proxied request may last, at any size. */
+@Execution(ExecutionMode.CONCURRENT)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
 class ProxyLifetimeTest {
 
@@ -148,6 +155,7 @@ class ProxyLifetimeTest {
   }
 
   @Test
+  @Order(1) // The longest test starts first.
   void steadyReaderReceivesTheWholeFileAlthoughWritesBlock() throws Exception {
     try (MeshCluster mesh = proxy("");
         InputStream file = mesh.uri("/file").toURL().openStream()) {

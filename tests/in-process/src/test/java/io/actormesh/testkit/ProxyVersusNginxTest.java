@@ -182,9 +182,11 @@ class ProxyVersusNginxTest {
           delete /app/a                  | Accept: */*             | 501 | 400
           """)
   void respondsLikeNginx(String request, String header, String expected, @Nullable String ofNginx)
-      throws IOException {
+      throws Exception {
+    FutureTask<String> throughNginx = new FutureTask<>(() -> send(nginxPort, request, header));
+    new Thread(throughNginx).start();
     assertThat(send(meshPort, request, header)).isEqualTo(expected);
-    assertThat(send(nginxPort, request, header)).isEqualTo(ofNginx == null ? expected : ofNginx);
+    assertThat(throughNginx.get()).isEqualTo(ofNginx == null ? expected : ofNginx);
   }
 
   @Test

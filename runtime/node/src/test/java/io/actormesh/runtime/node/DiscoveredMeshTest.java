@@ -26,11 +26,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests cluster formation through service discovery. Nodes contact each other on the admin port, or
  * on a separate contact port if the admin port uses HTTPS.
  */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("extended")
 class DiscoveredMeshTest {
 

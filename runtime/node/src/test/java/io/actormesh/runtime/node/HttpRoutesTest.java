@@ -52,6 +52,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the Pekko HTTP routes of a node that authenticates, logs and traces requests. */
 class HttpRoutesTest {
@@ -330,6 +332,7 @@ class HttpRoutesTest {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void failingFactoryFailsStart() {
     MeshNodeBuilder builder =
         MeshNode.builder()

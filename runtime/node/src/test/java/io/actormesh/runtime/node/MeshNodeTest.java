@@ -34,6 +34,8 @@ import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 class MeshNodeTest {
 
@@ -73,6 +75,7 @@ class MeshNodeTest {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void closeTerminatesNodeWithoutExitingJvm() {
     MeshNode other = MeshNode.builder().environment(FREE_PORTS).start();
     String reason = '"' + Lifecycle.Closed.class.getName() + '"';
