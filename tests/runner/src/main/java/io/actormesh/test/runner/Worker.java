@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TagFilter;
@@ -62,9 +63,16 @@ public final class Worker {
       System.setProperty("java.class.path", in.readUTF());
       System.setOut(log);
       System.setErr(log);
-      run(className).writeTo(out);
+      Duration cpuBefore = cpuTime();
+      ClassResult result = run(className);
+      log.println("CPU time of this JVM: " + cpuTime().minus(cpuBefore).toMillis() + " ms");
+      result.writeTo(out);
       out.flush();
     }
+  }
+
+  private static Duration cpuTime() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   private ClassResult run(String className) {

@@ -111,7 +111,7 @@ class LaneTest {
   static class BrokenSetUp {
     @BeforeAll
     static void setUp() {
-      throw new IllegalStateException("no port");
+      fail("no port");
     }
 
     @Test
