@@ -205,11 +205,12 @@ class SharedLimitsTest {
   @Test
   void configuredInstanceLimitRejectsTheCallsOfAHungOperation(MeshCluster mesh) {
     ServiceClient<Command> narrow = mesh.node(0).client(contract("narrow"));
-    assertThat(
-            narrow
-                .withDeadline(Duration.ofSeconds(3))
-                .<Integer>ask(r -> new Workshop.Indexed("a", 1, r)))
-        .failsWithin(TIMEOUT);
+    Duration hang = Duration.ofSeconds(3);
+    CompletableFuture<Integer> first =
+        narrow.withDeadline(hang).ask(r -> new Workshop.Indexed("a", 1, r));
+    // The operation hangs from the start of this call, which a busy node delays.
+    await().during(hang).atMost(TIMEOUT).until(() -> WORKSHOP.waiting.size() == 1);
+    assertThat(first).failsWithin(TIMEOUT);
     assertServed(narrow, "a");
 
     assertThat(
