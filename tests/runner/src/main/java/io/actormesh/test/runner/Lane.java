@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +36,14 @@ final class Lane {
 
   /** Runs classes until the schedule has none left for this lane. */
   void drain(Schedule schedule) throws InterruptedException {
-    Optional<TestClass> next = schedule.next(null);
-    while (next.isPresent()) {
-      TestClass test = next.get();
-      results.accept(test, run(test));
-      next = schedule.next(test.jvm());
-      if (next.filter(following -> following.jvm().equals(test.jvm())).isEmpty()) {
+    List<TestClass> batch = schedule.next(null);
+    while (!batch.isEmpty()) {
+      TestJvm jvm = batch.get(0).jvm();
+      for (TestClass test : batch) {
+        results.accept(test, run(test));
+      }
+      batch = schedule.next(jvm);
+      if (batch.isEmpty() || !batch.get(0).jvm().equals(jvm)) {
         stopWorker();
       }
     }

@@ -1,5 +1,6 @@
 package io.actormesh.test.runner;
 
+import static io.actormesh.test.runner.TestClass.SHARES_MESH;
 import static java.util.Comparator.comparing;
 
 import java.time.Duration;
@@ -37,23 +38,30 @@ final class Schedule {
   }
 
   /**
-   * Returns the next class for a lane, or empty if the lane should end.
+   * Returns the next classes for a lane, or none if the lane should end. The result is a single
+   * class, or all classes that share a mesh.
    *
    * @param previous the JVM of the lane's previous class, or null for its first class
    */
-  synchronized Optional<TestClass> next(@Nullable TestJvm previous) {
-    Optional<TestClass> next = Optional.empty();
+  synchronized List<TestClass> next(@Nullable TestJvm previous) {
+    Optional<TestClass> first = Optional.empty();
     if (previous != null) {
       lanes.merge(previous.name(), -1, Integer::sum);
-      next = firstOf(previous.name());
+      first = firstOf(previous.name());
     }
-    next = next.or(() -> busiestJvm().flatMap(this::firstOf));
-    next.ifPresent(
-        test -> {
-          pending.remove(test);
-          lanes.merge(test.jvm().name(), 1, Integer::sum);
-        });
-    return next;
+    return first.or(() -> busiestJvm().flatMap(this::firstOf)).map(this::take).orElse(List.of());
+  }
+
+  private List<TestClass> take(TestClass first) {
+    List<TestClass> batch =
+        first.has(SHARES_MESH)
+            ? pending.stream()
+                .filter(test -> test.has(SHARES_MESH) && test.jvm().equals(first.jvm()))
+                .toList()
+            : List.of(first);
+    pending.removeAll(batch);
+    lanes.merge(first.jvm().name(), 1, Integer::sum);
+    return batch;
   }
 
   private Optional<TestClass> firstOf(String jvm) {

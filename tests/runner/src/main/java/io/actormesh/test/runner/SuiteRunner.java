@@ -107,7 +107,7 @@ public final class SuiteRunner {
 
   private Schedule schedule(boolean queued) {
     List<TestClass> selected = new ArrayList<>(classes);
-    selected.removeIf(test -> test.queued() != queued);
+    selected.removeIf(test -> test.has(TestClass.STARTS_JVMS) != queued);
     if (suite.seed().isEmpty()) {
       return Schedule.longestFirst(selected, durations);
     }

@@ -1,15 +1,30 @@
 package io.actormesh.test.runner;
 
+import java.util.Set;
+
 /**
  * A test class and the JVM that runs it.
  *
  * @param name the binary name
- * @param queued whether the class starts a mesh of JVMs, and therefore runs in the multi-JVM queue
+ * @param tags the JUnit tags of the class, including those of its annotations
  */
-record TestClass(TestModule module, String name, TestJvm jvm, boolean queued) {
+record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) {
+
+  /** The tag of {@code @StartsJvms}, whose classes form the multi-JVM queue. */
+  static final String STARTS_JVMS = "starts-jvms";
+
+  /** The tag of {@code @ModuleJvm}, whose classes do not share a JVM with other modules. */
+  static final String MODULE_JVM = "module-jvm";
+
+  /** The tag of {@code @SharesMesh}, whose classes run consecutively in one JVM. */
+  static final String SHARES_MESH = "shares-mesh";
 
   /** Returns the name for reports and recorded durations, such as {@code router/MaglevTest}. */
   String label() {
     return module.name() + "/" + name.substring(name.lastIndexOf('.') + 1);
+  }
+
+  boolean has(String tag) {
+    return tags.contains(tag);
   }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.test.runner;
 
+import static io.actormesh.test.runner.TestClass.MODULE_JVM;
+import static io.actormesh.test.runner.TestClass.STARTS_JVMS;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
@@ -23,12 +25,6 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Finds the test classes of the modules, and assigns a JVM to each of them. */
 final class TestDiscovery {
-
-  /** The tag of {@code @StartsJvms}. */
-  private static final String STARTS_JVMS = "starts-jvms";
-
-  /** The tag of {@code @ModuleJvm}. */
-  private static final String MODULE_JVM = "module-jvm";
 
   /** The file names that Surefire includes by default. */
   private static final Pattern TEST_FILE =
@@ -59,9 +55,8 @@ final class TestDiscovery {
           Set<String> tags = tagsOf(type);
           if (!Modifier.isAbstract(type.getModifiers())
               && Collections.disjoint(tags, excludedTags)) {
-            boolean queued = tags.contains(STARTS_JVMS);
-            TestJvm jvm = queued || tags.contains(MODULE_JVM) ? own : usual;
-            classes.add(new TestClass(module, name, jvm, queued));
+            boolean shares = !tags.contains(STARTS_JVMS) && !tags.contains(MODULE_JVM);
+            classes.add(new TestClass(module, name, shares ? usual : own, tags));
           }
         }
       }

@@ -2,6 +2,7 @@ package io.actormesh.test.runner;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /** Creates modules and classes that are never run. */
 final class Fixtures {
@@ -13,9 +14,9 @@ final class Fixtures {
   }
 
   /** Returns a class that runs in its module's JVM, given a label such as {@code router/ATest}. */
-  static TestClass testClass(String label) {
+  static TestClass testClass(String label, String... tags) {
     String[] parts = label.split("/", -1);
     TestModule module = module(parts[0], "");
-    return new TestClass(module, "com.example." + parts[1], TestJvm.of(module), false);
+    return new TestClass(module, "com.example." + parts[1], TestJvm.of(module), Set.of(tags));
   }
 }

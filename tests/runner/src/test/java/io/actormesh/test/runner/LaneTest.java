@@ -67,7 +67,7 @@ class LaneTest {
     TestModule module = module(options);
     TestJvm jvm = TestJvm.of(module);
     List<TestClass> classes =
-        Stream.of(types).map(type -> new TestClass(module, type.getName(), jvm, false)).toList();
+        Stream.of(types).map(type -> new TestClass(module, type.getName(), jvm, Set.of())).toList();
     Suite suite = new Suite(Set.of("soak"), Optional.empty(), timeout, OptionalLong.empty());
     List<ClassResult> results = new ArrayList<>();
     new Lane(suite, directory.resolve("logs"), (test, result) -> results.add(result))

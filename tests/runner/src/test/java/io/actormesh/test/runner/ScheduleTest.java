@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +14,10 @@ class ScheduleTest {
   void laneRunsLongestClassFirstAndFinishesOneJvmBeforeTheNext() {
     Schedule schedule = schedule("a/Short 3", "b/Medium 20", "a/Long 30", "b/Tiny 2");
     List<String> order = new ArrayList<>();
-    for (Optional<TestClass> next = schedule.next(null);
-        next.isPresent();
-        next = schedule.next(next.get().jvm())) {
-      order.add(next.get().label());
+    for (List<TestClass> next = schedule.next(null);
+        !next.isEmpty();
+        next = schedule.next(next.get(0).jvm())) {
+      order.add(next.get(0).label());
     }
     assertThat(order).containsExactly("a/Long", "a/Short", "b/Medium", "b/Tiny");
   }
@@ -26,23 +25,33 @@ class ScheduleTest {
   @Test
   void lanesAreDividedInProportionToTheWorkOfEachJvm() {
     Schedule schedule = schedule("a/A1 100", "a/A2 90", "a/A3 80", "b/B1 60");
-    assertThat(Stream.generate(() -> schedule.next(null).orElseThrow().label()).limit(3))
+    assertThat(Stream.generate(() -> schedule.next(null).get(0).label()).limit(3))
         .containsExactly("a/A1", "a/A2", "b/B1");
   }
 
   @Test
   void noSecondJvmStartsForLessWorkThanItsWarmUp() {
     Schedule schedule = schedule("a/First 5", "a/Second 4");
-    TestClass first = schedule.next(null).orElseThrow();
+    TestClass first = schedule.next(null).get(0);
     assertThat(schedule.next(null)).isEmpty();
-    assertThat(schedule.next(first.jvm()).map(TestClass::label)).contains("a/Second");
+    assertThat(schedule.next(first.jvm())).map(TestClass::label).containsExactly("a/Second");
   }
 
   @Test
   void classWithoutRecordedDurationStillRuns() {
     Schedule schedule =
         Schedule.longestFirst(List.of(Fixtures.testClass("a/New")), Durations.parse(List.of()));
-    assertThat(schedule.next(null).map(TestClass::label)).contains("a/New");
+    assertThat(schedule.next(null)).map(TestClass::label).containsExactly("a/New");
+  }
+
+  @Test
+  void oneLaneRunsAllClassesThatShareAMesh() {
+    TestClass first = Fixtures.testClass("a/First", TestClass.SHARES_MESH);
+    TestClass other = Fixtures.testClass("a/Other");
+    TestClass last = Fixtures.testClass("a/Last", TestClass.SHARES_MESH);
+    Schedule schedule = new Schedule(List.of(first, other, last), Durations.parse(List.of()));
+    assertThat(schedule.next(null)).containsExactly(first, last);
+    assertThat(schedule.next(first.jvm())).containsExactly(other);
   }
 
   @Test
