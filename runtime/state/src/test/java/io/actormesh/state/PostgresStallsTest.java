@@ -79,12 +79,9 @@ class PostgresStallsTest {
 
   private static void setStandby(PostgresServer server, String name) throws SQLException {
     server.execute("alter system set synchronous_standby_names = '" + name + "'");
-    server.execute("select pg_reload_conf()");
-    String setting =
-        "pg_settings where name = 'synchronous_standby_names' and setting = '" + name + "'";
-    await().atMost(30, SECONDS).until(() -> server.count(setting) > 0);
-    // The checkpointer applies this setting to all sessions, and does so before a checkpoint.
-    server.execute("checkpoint");
+    // The checkpointer applies the setting, and no view shows when. A forced checkpoint would make
+    // the next use of a sequence a commit of its own.
+    server.execute("select pg_reload_conf(), pg_sleep(1)");
   }
 
   private static String check(MeshCluster mesh) {

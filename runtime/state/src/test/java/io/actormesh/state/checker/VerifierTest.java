@@ -145,7 +145,7 @@ class VerifierTest {
     assertThat(Verdicts.of(history, verify(history)).toString())
         .contains(
             "| kill -9 | 2 | 2 | 2 | 1 | 1 | 0 | 0 | 0 | FAILED |",
-            "| Commit held for a minute | 1 | 2 | 0 | 0 | 1 | 0 | 0 | 0 | FAILED |",
+            "| Held commit | 1 | 2 | 0 | 0 | 1 | 0 | 0 | 0 | FAILED |",
             "| Database restart | 1 | 0 | 1 | 0 | 0 | 0 | 0 | 0 | passed |",
             "| Dump and restore | 0 | 0 | 0 | 0 | 0 | 0 | 0 | 0 | not tested |",
             "| Whole run | 3 | 2 | 3 | 1 | 1 | 0 | 0 | 0 | FAILED |");
