@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,14 +25,17 @@ import java.util.stream.Stream;
  * Creates a class data sharing archive (JEP 350) of the classes that a node needs. The archive
  * halves the CPU time to start a forked JVM, and is used only if the system property {@value
  * #FOLDER_PROPERTY} names a directory. The first JVM that needs the archive creates it, which takes
- * about as long as starting two nodes.
+ * about as long as starting three nodes.
  */
 final class ClassArchive {
 
   static final String FOLDER_PROPERTY = "jvm-mesh.class-archive";
 
-  private static final int TIMEOUT_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 120;
   private static final List<String> QUIET = List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+
+  /** The archives that this JVM has tried to create. A failed attempt is not repeated. */
+  private static final Set<Path> ATTEMPTED = new HashSet<>();
 
   private ClassArchive() {}
 
@@ -68,7 +73,7 @@ final class ClassArchive {
               FileChannel.open(
                   folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           FileLock lock = file.lock()) {
-        if (lock.isValid() && !Files.exists(archive)) {
+        if (lock.isValid() && !Files.exists(archive) && ATTEMPTED.add(archive)) {
           create(archive, jvmOptions, jars);
         }
       }

@@ -2,28 +2,31 @@ package io.actormesh.testkit.jvm;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Runs a node that serves one call and one HTTP request, so that the JVM loads the classes to
- * include in the class data sharing archive.
+ * Runs a mesh that serves each kind of call, so that the JVM loads the classes to include in the
+ * class data sharing archive. A single node would not load those for joining and remote calls.
  */
 final class ClassArchiveMain {
 
-  private static final Map<String, String> ANY_PORTS =
-      Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0");
-
-  private static final ServiceContract<Command> CONTRACT =
-      ServiceContract.of("archive", Command.class);
+  private static final ServiceContract<Command> STATELESS =
+      ServiceContract.of("stateless", Command.class);
+  private static final ServiceContract<Command> SINGLETON =
+      ServiceContract.of("singleton", Command.class);
+  private static final ServiceContract<Command> KEYED = ServiceContract.of("keyed", Command.class);
 
   /** The protocol of the echo service. */
   sealed interface Command {}
@@ -37,19 +40,34 @@ final class ClassArchiveMain {
   private ClassArchiveMain() {}
 
   public static void main(String[] args) throws Exception {
-    MeshNode node =
-        MeshNode.builder()
-            .environment(ANY_PORTS)
-            .host(CONTRACT, ClassArchiveMain::echo)
-            .expose(CONTRACT)
-            .start();
-    var unused =
-        node.client(CONTRACT)
-            .<EchoReply>ask(replyTo -> new Echo("a", replyTo))
-            .get(30, TimeUnit.SECONDS);
-    request(node.httpPort().orElseThrow(), "/archive/echo");
-    node.drain().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    try (MeshCluster mesh = MeshCluster.builder().nodes(2).each(ClassArchiveMain::host).start()) {
+      for (ServiceContract<Command> contract : List.of(STATELESS, SINGLETON, KEYED)) {
+        mesh.awaitVisible(contract.name(), 1);
+        for (MeshNode node : mesh.nodes()) {
+          var unused =
+              node.client(contract)
+                  .<EchoReply>ask(replyTo -> new Echo("a", replyTo))
+                  .get(30, TimeUnit.SECONDS);
+        }
+      }
+      MeshNode caller = mesh.node(1);
+      request(caller.httpPort().orElseThrow(), "/stateless/echo", "{\"text\":\"a\"}");
+      for (String path : List.of("/health/ready", "/mesh/v1/nodes", "/metrics")) {
+        request(caller.adminPort(), path, "");
+      }
+      mesh.drain(caller);
+    }
     System.exit(0);
+  }
+
+  private static void host(MeshNodeBuilder node, int index) {
+    if (index == 0) {
+      node.host(STATELESS, ClassArchiveMain::echo)
+          .host(SINGLETON, Placement.single(), ClassArchiveMain::echo)
+          .host(KEYED, Placement.keyed("text"), key -> echo());
+    } else {
+      node.expose(STATELESS);
+    }
   }
 
   private static Behavior<Command> echo() {
@@ -63,13 +81,16 @@ final class ClassArchiveMain {
         .build();
   }
 
-  private static void request(int port, String path) throws IOException {
+  /** Sends a POST request, or a GET request if the body is empty. */
+  private static void request(int port, String path, String json) throws IOException {
     URI address = URI.create("http://127.0.0.1:" + port + path);
     HttpURLConnection request = (HttpURLConnection) address.toURL().openConnection();
-    request.setDoOutput(true);
-    request.setRequestProperty("Content-Type", "application/json");
-    try (OutputStream body = request.getOutputStream()) {
-      body.write("{\"text\":\"a\"}".getBytes(StandardCharsets.UTF_8));
+    if (!json.isEmpty()) {
+      request.setDoOutput(true);
+      request.setRequestProperty("Content-Type", "application/json");
+      try (OutputStream body = request.getOutputStream()) {
+        body.write(json.getBytes(StandardCharsets.UTF_8));
+      }
     }
     int unused = request.getResponseCode();
     request.disconnect();
