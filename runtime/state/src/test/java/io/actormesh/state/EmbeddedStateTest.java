@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a node stores its carts in the embedded database if no database URL is configured. */
 @JvmMeshTest(CartNode.class)
 @Tag("extended")
+@StartsJvms
 class EmbeddedStateTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

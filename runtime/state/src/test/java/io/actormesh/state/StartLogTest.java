@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @JvmMeshTest(value = CartNode.class, seeds = 1)
 @Tag("extended")
+@StartsJvms
 class StartLogTest {
 
   @Test

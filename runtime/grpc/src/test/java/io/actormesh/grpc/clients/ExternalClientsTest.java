@@ -6,6 +6,7 @@ import io.actormesh.grpc.schema.Protoc;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.ModuleFiles;
 import io.actormesh.test.Prerequisites;
+import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @JvmMeshTest(value = OrdersNode.class, seeds = 2)
+@StartsJvms
 class ExternalClientsTest {
   private static final String PROTO = "orders/v1/orders.proto";
   private static final Path SOURCES = ModuleFiles.path("src/test/resources/clients");
