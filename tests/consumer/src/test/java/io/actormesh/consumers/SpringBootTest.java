@@ -37,6 +37,7 @@ class SpringBootTest {
 
   private static final String GRACEFUL = "server.shutdown";
 
+  @Tag("soak")
   @Test
   void nodeRunsAsBeanInSpringBoot3(@TempDir Path directory) throws Exception {
     assertServesAndShutsDown(forSpringBoot3(directory, "3.5.16"));
@@ -69,11 +70,16 @@ class SpringBootTest {
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {VERSION, "4.2.0"})
-  void nodeRunsAsBeanInSpringBoot4(String version, @TempDir Path directory) throws Exception {
+  @Test
+  void nodeRunsAsBeanInSpringBoot4(@TempDir Path directory) throws Exception {
+    assertServesAndShutsDown(MavenProject.copy("spring-boot", directory));
+  }
+
+  @Tag("soak")
+  @Test
+  void nodeRunsAsBeanInSpringBoot42(@TempDir Path directory) throws Exception {
     assertServesAndShutsDown(
-        MavenProject.copy("spring-boot", directory).replace("pom.xml", VERSION, version));
+        MavenProject.copy("spring-boot", directory).replace("pom.xml", VERSION, "4.2.0"));
   }
 
   @ParameterizedTest

@@ -52,6 +52,7 @@ class SingletonFailoverTest {
     crashAndLeave(mesh, "standard");
   }
 
+  @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void singletonAlsoFailsOverWithFastProfile(JvmMesh mesh) throws Exception {
