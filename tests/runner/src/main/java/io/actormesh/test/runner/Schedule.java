@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Schedule {
 
   /** The time that a new JVM needs to load and compile the libraries. */
-  private static final Duration WARM_UP = Duration.ofSeconds(10);
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
 
   private final List<TestClass> pending;
   private final Durations durations;
@@ -68,14 +68,19 @@ final class Schedule {
     return pending.stream().filter(test -> test.jvm().name().equals(jvm)).findFirst();
   }
 
-  /** Skips a JVM whose current lanes would finish before another process has warmed up. */
+  /**
+   * Prefers a JVM without a lane, so that the run ends with short classes in warm JVMs. Skips a JVM
+   * whose current lanes would finish before another process has warmed up.
+   */
   private Optional<String> busiestJvm() {
     Map<String, Duration> work = new HashMap<>();
     pending.forEach(
         test -> work.merge(test.jvm().name(), durations.expected(test), Duration::plus));
     return work.entrySet().stream()
         .filter(jvm -> jvm.getValue().compareTo(WARM_UP.multipliedBy(lanesOf(jvm.getKey()))) >= 0)
-        .max(comparing(jvm -> jvm.getValue().dividedBy(lanesOf(jvm.getKey()) + 1L)))
+        .max(
+            comparing((Map.Entry<String, Duration> jvm) -> lanesOf(jvm.getKey()) == 0)
+                .thenComparing(jvm -> jvm.getValue().dividedBy(lanesOf(jvm.getKey()) + 1L)))
         .map(Map.Entry::getKey);
   }
 

@@ -29,9 +29,11 @@ public final class SuiteRunner {
   private static final Path MODULES = Path.of("target", "test-modules");
   private static final Path DURATIONS = Path.of("build-config", "test-durations.txt");
 
-  /** The number of lanes, which exceeds the number of cores because many tests mostly wait. */
-  private static final int LANES =
-      Integer.getInteger("lanes", Math.min(8, Runtime.getRuntime().availableProcessors() + 2));
+  /**
+   * The number of lanes. One more than the number of cores keeps them busy while tests wait. With
+   * more lanes, the run takes longer, because each JVM has to warm up and idle nodes use CPU time.
+   */
+  private static final int LANES = Math.min(8, Runtime.getRuntime().availableProcessors() + 1);
 
   private final Suite suite;
   private final Durations durations;

@@ -23,10 +23,10 @@ class ScheduleTest {
   }
 
   @Test
-  void lanesAreDividedInProportionToTheWorkOfEachJvm() {
+  void everyJvmGetsALaneBeforeTheBusiestGetsASecond() {
     Schedule schedule = schedule("a/A1 100", "a/A2 90", "a/A3 80", "b/B1 60");
     assertThat(Stream.generate(() -> schedule.next(null).get(0).label()).limit(3))
-        .containsExactly("a/A1", "a/A2", "b/B1");
+        .containsExactly("a/A1", "b/B1", "a/A2");
   }
 
   @Test
