@@ -59,13 +59,24 @@ final class Lane {
       return worker.run(test);
     } catch (IOException e) {
       Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-      String problem =
-          e instanceof SocketTimeoutException
-              ? "did not respond for " + Report.format(duration)
-              : "failed to start or exited (" + e + ")";
+      String problem = describe(e, duration);
       stopWorker();
-      return ClassResult.failed("The test JVM " + problem + ". See " + workerLogs, duration);
+      return ClassResult.failed(
+          "The test JVM %s. The JVM's own output is in %s"
+              .formatted(problem, workerLogs.resolve(WorkerProcess.OUTPUT)),
+          duration);
     }
+  }
+
+  private String describe(IOException failure, Duration duration) throws InterruptedException {
+    if (worker == null) {
+      return "failed to start (" + failure + ")";
+    }
+    String problem =
+        failure instanceof SocketTimeoutException
+            ? "did not respond for " + Report.format(duration)
+            : "exited with code " + worker.stop() + ", as after a crash or a call to System.exit";
+    return problem + ". The last STARTED line in the output of the class names the running test";
   }
 
   private void stopWorker() throws InterruptedException {

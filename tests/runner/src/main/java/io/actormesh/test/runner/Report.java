@@ -94,9 +94,10 @@ final class Report {
         .ifPresent(
             limit ->
                 out.printf(
-                    "Warning: the run took %s, and its budget is %s on two cores without downloads.%n",
+                    "Warning: the run took %s, and its budget is %s on two cores without downloads."
+                        + " This does not fail the run.%n",
                     format(total), format(limit)));
-    out.printf("The build %s after %s.%n", passed() ? "passed" : "FAILED", format(total));
+    out.printf("The tests %s after %s.%n", passed() ? "passed" : "FAILED", format(total));
     out.println(counts(results.values()));
   }
 

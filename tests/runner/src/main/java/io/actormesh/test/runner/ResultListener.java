@@ -29,6 +29,9 @@ final class ResultListener implements TestExecutionListener {
   @Override
   public void executionStarted(TestIdentifier test) {
     testStartNanos.put(test, System.nanoTime());
+    if (test.isTest()) {
+      log.println("STARTED: " + test.getLegacyReportingName());
+    }
   }
 
   @Override

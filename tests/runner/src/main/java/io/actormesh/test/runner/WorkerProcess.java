@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 /** A running test JVM, as the runner sees it. Not thread-safe. */
 final class WorkerProcess {
 
+  /** The name of the file that receives the JVM's output outside of any test class. */
+  static final String OUTPUT = "output.txt";
+
   private static final String RUNNER_CLASS_PATH = System.getProperty("java.class.path", "");
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
@@ -53,7 +56,7 @@ final class WorkerProcess {
           new ProcessBuilder(command)
               .directory(jvm.directory().toFile())
               .redirectErrorStream(true)
-              .redirectOutput(folder.resolve("output.txt").toFile())
+              .redirectOutput(folder.resolve(OUTPUT).toFile())
               .start();
       var unused = process.onExit().thenRun(() -> closeQuietly(server));
       try {
@@ -98,8 +101,8 @@ final class WorkerProcess {
     return ClassResult.readFrom(in);
   }
 
-  /** Stops the JVM and the processes that its tests have left behind. */
-  void stop() throws InterruptedException {
+  /** Stops the JVM and the processes that its tests have left behind, and returns its exit code. */
+  int stop() throws InterruptedException {
     List<ProcessHandle> children = process.descendants().toList();
     // SIGTERM runs the shutdown hooks, even if a test is stuck.
     process.destroy();
@@ -108,6 +111,7 @@ final class WorkerProcess {
     }
     children.forEach(ProcessHandle::destroyForcibly);
     closeQuietly(socket);
+    return process.waitFor();
   }
 
   private static void closeQuietly(Closeable socket) {

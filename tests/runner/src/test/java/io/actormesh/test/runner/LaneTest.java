@@ -36,7 +36,7 @@ class LaneTest {
     assertThat(results.get(0).failures()).singleElement().asString().contains("fails", "wrong sum");
     assertThat(results.get(0).skips()).containsExactly("no database");
     assertThat(results.get(1).failures()).singleElement().asString().contains("no port");
-    assertThat(output(Mixed.class)).contains("basedir " + directory, "at " + Mixed.class.getName());
+    assertThat(output(Mixed.class)).contains("basedir " + directory, Mixed.class.getName());
     assertThat(directory.resolve("logs").toFile().list()).as("JVMs").hasSize(1);
   }
 
@@ -44,7 +44,8 @@ class LaneTest {
   void exitOfTheJvmFailsOnlyItsClass() throws Exception {
     List<ClassResult> results = run("", GENEROUS, Exits.class, Mixed.class);
 
-    assertThat(results.get(0).failures()).singleElement().asString().contains("exited");
+    assertThat(results.get(0).failures()).singleElement().asString().contains("exited with code 0");
+    assertThat(output(Exits.class)).contains("STARTED: exits()");
     assertThat(results.get(1).passed()).isEqualTo(1);
   }
 
