@@ -67,7 +67,7 @@ class SigtermTest {
     assertThat(first.awaitEnd(Duration.ZERO)).isEqualTo(143);
     assertThat(first.log()).contains("drained in");
     assertThat(second.ready()).isTrue();
-    assertThat(second.log()).doesNotContainIgnoringCase("unreachable");
+    assertThat(second.log()).as("the log of the remaining node").contains("is leaving");
   }
 
   private static JvmNodeBuilder node(JvmMesh mesh, String name) {
