@@ -1,0 +1,74 @@
+package io.actormesh.membership.logging;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A logger that writes on a background thread. An appender can block for any length of time, for
+ * example when a container's log collector stalls, and membership, leases and stopping must go on
+ * meanwhile. All instances share one thread, so their messages stay in order. This class is
+ * thread-safe.
+ */
+public final class NonBlockingLogger {
+
+  private static final int MAX_PENDING_MESSAGES = 4_096;
+  private static final AtomicLong DROPPED = new AtomicLong();
+  private static final ThreadPoolExecutor WRITER = newWriter();
+
+  private final Logger delegate;
+
+  private NonBlockingLogger(Logger delegate) {
+    this.delegate = delegate;
+  }
+
+  /** Returns a logger with the name of the class. Its methods take SLF4J's format and arguments. */
+  public static NonBlockingLogger of(Class<?> type) {
+    return new NonBlockingLogger(LoggerFactory.getLogger(type));
+  }
+
+  public void info(String format, @Nullable Object... arguments) {
+    write(() -> delegate.info(format, arguments));
+  }
+
+  public void warn(String format, @Nullable Object... arguments) {
+    write(() -> delegate.warn(format, arguments));
+  }
+
+  public void error(String format, @Nullable Object... arguments) {
+    write(() -> delegate.error(format, arguments));
+  }
+
+  private void write(Runnable message) {
+    WRITER.execute(
+        () -> {
+          long dropped = DROPPED.getAndSet(0);
+          if (dropped > 0) {
+            delegate.warn("Dropped {} log messages while the log output was blocked", dropped);
+          }
+          message.run();
+        });
+  }
+
+  private static ThreadPoolExecutor newWriter() {
+    ThreadPoolExecutor writer =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(MAX_PENDING_MESSAGES),
+            task -> {
+              Thread thread = new Thread(task, "actormesh-log");
+              thread.setDaemon(true);
+              return thread;
+            },
+            (task, executor) -> DROPPED.incrementAndGet());
+    writer.allowCoreThreadTimeOut(true);
+    return writer;
+  }
+}
