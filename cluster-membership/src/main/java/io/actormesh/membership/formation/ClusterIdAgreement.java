@@ -15,8 +15,6 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Determines the cluster ID after this node has joined.
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterIdAgreement {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterIdAgreement.class);
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   private final ActorSystem<?> system;
@@ -66,7 +63,6 @@ final class ClusterIdAgreement {
                   if (id.isEmpty()) {
                     retryLater();
                   } else {
-                    LOG.debug("The cluster ID is {}", id);
                     decider.setClusterId(id);
                     onAgreed.run();
                   }

@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.Introductions.Introduced;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,8 +20,6 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects a second mesh with the same name. The detector probes seed nodes, discovered nodes and
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DuplicateMeshDetector {
 
-  private static final Logger LOG = LoggerFactory.getLogger(DuplicateMeshDetector.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(DuplicateMeshDetector.class);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /**

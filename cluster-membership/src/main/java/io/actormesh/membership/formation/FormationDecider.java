@@ -3,6 +3,7 @@ package io.actormesh.membership.formation;
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.Comparator;
@@ -21,8 +22,6 @@ import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.remote.FailureDetector;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Probes other nodes and applies {@link FormationRule} to the results. This class is an extension
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FormationDecider implements Extension {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FormationDecider.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(FormationDecider.class);
 
   /**
    * The time that the losing side of a partition needs to shut down, in addition to failure

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +13,6 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the contact points would accept this node's settings, and logs any mismatch. Pekko
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JoinCompatibility {
 
-  private static final Logger LOG = LoggerFactory.getLogger(JoinCompatibility.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(JoinCompatibility.class);
 
   /**
    * How long shutdown waits for the rejection reason. This is longer than the timeout of a

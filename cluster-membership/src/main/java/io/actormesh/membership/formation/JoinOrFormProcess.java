@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.formation.FormationRule.Verdict;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -10,8 +11,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -22,7 +21,7 @@ import scala.concurrent.ExecutionContextExecutor;
  */
 final class JoinOrFormProcess {
 
-  private static final Logger LOG = LoggerFactory.getLogger(JoinOrFormProcess.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(JoinOrFormProcess.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final ActorSystem<?> system;

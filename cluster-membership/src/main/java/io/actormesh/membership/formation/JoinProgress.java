@@ -1,11 +1,10 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks and logs the results of contact point lookups while a node joins. A lookup failure is
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class JoinProgress {
 
-  private static final Logger LOG = LoggerFactory.getLogger(JoinProgress.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(JoinProgress.class);
   private static final int LOOKUPS_BEFORE_WARNING = 2;
   private static final int LOOKUPS_PER_WARNING = 12;
 

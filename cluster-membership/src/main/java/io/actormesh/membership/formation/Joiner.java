@@ -2,6 +2,7 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.Subscription;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.publication.Published;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -33,7 +34,12 @@ import scala.concurrent.ExecutionContextExecutor;
  */
 public final class Joiner {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Joiner.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Joiner.class);
+
+  /**
+   * The logger for the last messages before the JVM exits, which a background thread could lose.
+   */
+  private static final Logger EXIT_LOG = LoggerFactory.getLogger(Joiner.class);
 
   private final ActorSystem<?> system;
   private final Published<MembershipView> view;
@@ -228,12 +234,12 @@ public final class Joiner {
           new JoinFailedException(failure.problem() + " " + systemNames, failure.fix(), points);
     }
     if (joined.completeExceptionally(failure)) {
-      LOG.error("{}", failure.getMessage());
+      EXIT_LOG.error("{}", failure.getMessage());
       CoordinatedShutdown.get(system)
           .runAll(CoordinatedShutdown.clusterJoinUnsuccessfulReason())
           .exceptionally(
               e -> {
-                LOG.warn("Shutdown after the failed join did not complete cleanly", e);
+                EXIT_LOG.warn("Shutdown after the failed join did not complete cleanly", e);
                 return Done.getInstance();
               });
     }

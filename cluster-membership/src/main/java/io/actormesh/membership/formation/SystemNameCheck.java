@@ -1,13 +1,12 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.Address;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Explains join failures that are caused by different actor system names. Pekko drops the handshake
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SystemNameCheck {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SystemNameCheck.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(SystemNameCheck.class);
 
   /** The number of unanswered probes before a warning. A starting node may miss the first ones. */
   private static final int PROBES_BEFORE_WARNING = 3;

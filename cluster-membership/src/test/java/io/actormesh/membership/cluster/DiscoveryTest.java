@@ -123,10 +123,10 @@ class DiscoveryTest {
     try (LogLines formationLog = LogLines.of("io.actormesh.membership.formation")) {
       assertThat(failureOf(foreignNode.start().join()))
           .hasMessageContaining("rejects this node: actormesh.cluster.name");
-      assertThat(
-              formationLog.hasLineContaining(
-                  first.node.address.toString(), "actormesh.cluster.name is"))
-          .isTrue();
+      String rejecting = first.node.address.toString();
+      await()
+          .atMost(TestNode.TIMEOUT)
+          .until(() -> formationLog.hasLineContaining(rejecting, "actormesh.cluster.name is"));
     }
   }
 

@@ -1,15 +1,20 @@
 package io.actormesh.membership.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +42,7 @@ class JoinProgressTest {
 
   @BeforeEach
   void attachAppender() {
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     logger.addAppender(log);
   }
@@ -95,7 +101,16 @@ class JoinProgressTest {
     assertThat(lines()).isEmpty();
   }
 
+  /** Returns the logged lines, after the background thread has written all of them. */
   private List<String> lines() {
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    String end = UUID.randomUUID().toString();
+    NonBlockingLogger.of(JoinProgress.class).warn(end);
+    await().until(() -> messages().anyMatch(end::equals));
+    log.list.removeIf(event -> event.getFormattedMessage().equals(end));
+    return messages().toList();
+  }
+
+  private Stream<String> messages() {
+    return log.list.stream().map(ILoggingEvent::getFormattedMessage);
   }
 }
