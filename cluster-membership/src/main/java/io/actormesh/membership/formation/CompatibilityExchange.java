@@ -5,6 +5,7 @@ import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
@@ -14,6 +15,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +73,9 @@ public final class CompatibilityExchange {
                           candidate != null && decider.promise(candidate),
                           members(cluster),
                           null,
-                          joined ? decider.clusterId() : decider.remembered().id())
+                          joined ? decider.clusterId() : decider.remembered().id(),
+                          unavailableMembers(cluster),
+                          request.padding())
                       : Introductions.Introduced.membershipConfirmation(
                           confirmer.confirm(member, request.holdMillis(), request.witness()));
                 }),
@@ -80,6 +85,19 @@ public final class CompatibilityExchange {
 
   private static List<String> members(Cluster cluster) {
     return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        .map(member -> HostPort.of(member.address()).toString())
+        .toList();
+  }
+
+  private static List<String> unavailableMembers(Cluster cluster) {
+    CurrentClusterState state = cluster.state();
+    Set<Member> unreachable = state.getUnreachable();
+    return StreamSupport.stream(state.getMembers().spliterator(), false)
+        .filter(
+            member ->
+                unreachable.contains(member)
+                    || member.status().equals(MemberStatus.exiting())
+                    || member.status().equals(MemberStatus.down()))
         .map(member -> HostPort.of(member.address()).toString())
         .toList();
   }
@@ -114,7 +132,16 @@ public final class CompatibilityExchange {
 
   /** Requests the state of the given node. Fails if no reply arrives within 3 seconds. */
   CompletionStage<Introductions.Introduced> ask(Address node, @Nullable String candidate) {
-    return send(node, replyTo -> new Introductions.Who(replyTo, candidate, null, 0, false));
+    return ask(node, candidate, null, TIMEOUT);
+  }
+
+  /** Requests the state of the given node. Fails if no reply arrives within the timeout. */
+  CompletionStage<Introductions.Introduced> ask(
+      Address node, @Nullable String candidate, @Nullable String padding, Duration timeout) {
+    return peers
+        .at(HostPort.of(node).toString())
+        .ask(
+            replyTo -> new Introductions.Who(replyTo, candidate, null, 0, false, padding), timeout);
   }
 
   /**
@@ -123,7 +150,8 @@ public final class CompatibilityExchange {
    */
   public CompletionStage<Boolean> confirmsMembership(
       Address node, NodeId self, long holdMillis, boolean witness) {
-    return send(node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, witness))
+    return send(
+            node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, witness, null))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

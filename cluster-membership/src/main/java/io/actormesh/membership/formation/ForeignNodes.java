@@ -33,15 +33,11 @@ final class ForeignNodes {
     visible.replaceAll(
         (address, result) ->
             trusted.contains(address)
-                    || !hasResponded(result)
+                    || !result.hasResponded()
                     || belongs(address, result, references)
                 ? result
                 : ProbeResult.of(NodeStatus.ABSENT));
     return visible;
-  }
-
-  private static boolean hasResponded(ProbeResult result) {
-    return result.status() == NodeStatus.UNJOINED || result.status() == NodeStatus.MEMBER;
   }
 
   private static boolean belongs(String address, ProbeResult result, List<ProbeResult> references) {

@@ -5,6 +5,7 @@ import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -24,9 +26,10 @@ import org.apache.pekko.remote.FailureDetector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes other nodes and applies {@link FormationRule} to the results. This class is an extension
- * with one instance per actor system, because Pekko's bootstrap instantiates {@link
- * MeshJoinDecider} itself and cannot pass it any collaborators.
+ * Probes other nodes and applies {@link FormationRule} to the results, and then {@link JoinCheck}
+ * to a mesh that it finds. This class is an extension with one instance per actor system, because
+ * Pekko's bootstrap instantiates {@link MeshJoinDecider} itself and cannot pass it any
+ * collaborators.
  */
 final class FormationDecider implements Extension {
 
@@ -37,6 +40,12 @@ final class FormationDecider implements Extension {
    * detection and {@code stable-after}.
    */
   private static final Duration SHUTDOWN_MARGIN = Duration.ofSeconds(3);
+
+  /** The time after which a node counts as unresponsive in the current round of probes. */
+  private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final Verdict CHECKING_MEMBERS =
+      new Verdict.Wait("this node has not reached every member yet", false);
 
   private static final class Id extends ExtensionId<FormationDecider> {
 
@@ -50,6 +59,8 @@ final class FormationDecider implements Extension {
 
   private final Address self;
   private final NodeProbe probe;
+  private final Timers timers;
+  private final JoinCheck joinCheck;
   private final FormationPromise formationPromise = new FormationPromise();
   private final Config cluster;
   private final SystemNameCheck systemNames;
@@ -68,6 +79,12 @@ final class FormationDecider implements Extension {
     this.cluster = system.settings().config().getConfig("pekko.cluster");
     this.probe = new NodeProbe(system);
     this.systemNames = new SystemNameCheck(self);
+    this.timers = Timers.of(system);
+    this.joinCheck =
+        new JoinCheck(
+            HostPort.of(self).toString(),
+            (node, padded) -> probe.probeMember(address(node), padded),
+            timers);
   }
 
   static FormationDecider of(ActorSystem<?> system) {
@@ -76,6 +93,10 @@ final class FormationDecider implements Extension {
 
   SystemNameCheck systemNames() {
     return systemNames;
+  }
+
+  JoinCheck joinCheck() {
+    return joinCheck;
   }
 
   void remember(RememberedCluster rememberedCluster) {
@@ -158,9 +179,32 @@ final class FormationDecider implements Extension {
 
   /**
    * Probes the candidates and the members of the previous mesh, and returns the verdict. This takes
-   * several seconds if a node does not respond. Calls must not overlap.
+   * several seconds if a node does not respond. The verdict is {@code Join} only after this node
+   * has reached every member. Calls must not overlap.
    */
   CompletionStage<Verdict> evaluate(FormationCandidates candidates) {
+    if (joinCheck.hasFoundMesh()) {
+      return checkMembers();
+    }
+    // The first reply from a member ends the search, so a silent seed node does not delay the join.
+    return joinCheck
+        .whenMeshFound()
+        .<Verdict>thenApply(found -> CHECKING_MEMBERS)
+        .applyToEither(applyRule(candidates), Function.identity())
+        .thenCompose(
+            verdict ->
+                verdict instanceof Verdict.Join || joinCheck.hasFoundMesh()
+                    ? checkMembers()
+                    : CompletableFuture.completedFuture(verdict));
+  }
+
+  private CompletionStage<Verdict> checkMembers() {
+    return joinCheck
+        .poll()
+        .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : new Verdict.Join(contacts));
+  }
+
+  private CompletionStage<Verdict> applyRule(FormationCandidates candidates) {
     return probeAll(candidates, false)
         .thenApply(results -> decide(candidates, results))
         .thenCompose(
@@ -175,19 +219,10 @@ final class FormationDecider implements Extension {
     String selfAddress = HostPort.of(self).toString();
     boolean promised = requestPromises && promise(selfAddress);
     Map<String, CompletionStage<ProbeResult>> probes = new HashMap<>();
-    probes.put(
-        selfAddress,
-        CompletableFuture.completedFuture(
-            new ProbeResult(
-                NodeStatus.UNJOINED,
-                memberName(),
-                knownMesh(),
-                promised,
-                List.of(),
-                remembered.id())));
+    probes.put(selfAddress, CompletableFuture.completedFuture(ownResult(promised)));
     for (String node : nodesToProbe(candidates)) {
       probes.computeIfAbsent(
-          node, target -> probe.probe(address(target), promised ? selfAddress : null));
+          node, target -> probe(target, promised ? selfAddress : null, candidates));
     }
     CompletionStage<Map<String, ProbeResult>> all =
         CompletableFuture.completedFuture(new HashMap<>());
@@ -203,11 +238,50 @@ final class FormationDecider implements Extension {
     return all;
   }
 
+  private ProbeResult ownResult(boolean promised) {
+    return new ProbeResult(
+        NodeStatus.UNJOINED,
+        memberName(),
+        knownMesh(),
+        promised,
+        List.of(),
+        List.of(),
+        remembered.id());
+  }
+
+  /** Probes a node for one round. A reply that is too late for the round still starts the join. */
+  private CompletionStage<ProbeResult> probe(
+      String node, @Nullable String candidate, FormationCandidates candidates) {
+    CompletableFuture<ProbeResult> result =
+        probe.probe(address(node), candidate).toCompletableFuture();
+    var unused = result.thenAccept(reply -> onResult(node, reply, candidates));
+    return timers.completeOnTimeout(
+        result.copy(), ProbeResult.of(NodeStatus.UNRESPONSIVE), ROUND_TIMEOUT);
+  }
+
+  private synchronized void onResult(
+      String node, ProbeResult result, FormationCandidates candidates) {
+    if (result.status() == NodeStatus.MEMBER) {
+      Map<String, ProbeResult> results = new HashMap<>(lastResults);
+      results.put(HostPort.of(self).toString(), ownResult(false));
+      results.put(node, result);
+      if (result.equals(hideForeignNodes(results, candidates).get(node))) {
+        joinCheck.onResult(node, result);
+      }
+    }
+  }
+
+  private Map<String, ProbeResult> hideForeignNodes(
+      Map<String, ProbeResult> results, FormationCandidates candidates) {
+    Set<String> trusted = new HashSet<>(candidates.nodes());
+    trusted.add(HostPort.of(self).toString());
+    return ForeignNodes.hide(results, trusted);
+  }
+
   private synchronized Set<String> nodesToProbe(FormationCandidates candidates) {
     Set<String> nodes = new HashSet<>(candidates.nodes());
     Stream.concat(Stream.of(knownMesh()), lastResults.values().stream().map(ProbeResult::known))
         .forEach(mesh -> nodes.addAll(mesh.members().keySet()));
-    lastResults.values().forEach(result -> nodes.addAll(result.members()));
     return nodes;
   }
 
@@ -222,9 +296,7 @@ final class FormationDecider implements Extension {
   private synchronized Verdict decide(
       FormationCandidates candidates, Map<String, ProbeResult> received) {
     String selfAddress = HostPort.of(self).toString();
-    Set<String> trusted = new HashSet<>(candidates.nodes());
-    trusted.add(selfAddress);
-    Map<String, ProbeResult> results = ForeignNodes.hide(received, trusted);
+    Map<String, ProbeResult> results = hideForeignNodes(received, candidates);
     received.forEach(
         (node, result) -> {
           if (!result.equals(results.get(node)) && loggedForeignNodes.add(node)) {
@@ -253,16 +325,14 @@ final class FormationDecider implements Extension {
     }
     Duration stableFor = Duration.ofMillis(now - stableSince);
     Verdict verdict = currentRule.evaluate(selfAddress, candidates, results, stableFor);
-    if (verdict instanceof Verdict.Join && isRejoining()) {
-      String obstacle = RejoinRule.reasonToWait(selfAddress, knownMesh(), results, stableFor);
-      verdict = obstacle.isEmpty() ? verdict : new Verdict.Wait(obstacle, true);
-    }
     recordVerdict(verdict);
     return verdict;
   }
 
   private void recordVerdict(Verdict verdict) {
-    if (verdict instanceof Verdict.Wait wait && !wait.equals(lastWait)) {
+    if (verdict instanceof Verdict.Wait wait
+        && !wait.equals(lastWait)
+        && !joinCheck.hasFoundMesh()) {
       lastWait = wait;
       if (wait.meshMayExist()) {
         LOG.warn("Not forming a new mesh: {}", wait.reason());

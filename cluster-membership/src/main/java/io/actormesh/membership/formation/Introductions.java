@@ -25,13 +25,16 @@ final class Introductions {
    * @param holdMillis the time within which the member stops its work unless it is confirmed again;
    *     0 from an older release, which makes no such promise and never asks for a witness
    * @param witness whether the recipient should check the member if that time elapses
+   * @param padding filler that makes the request larger than a network packet, or null. The reply
+   *     repeats it, except from an older release
    */
   record Who(
       ActorRef<Introduced> replyTo,
       @Nullable String candidate,
       @Nullable NodeId member,
       long holdMillis,
-      boolean witness)
+      boolean witness,
+      @Nullable String padding)
       implements Message {}
 
   /**
@@ -45,6 +48,8 @@ final class Introductions {
    * @param vouches whether the requester is a member that no other member has marked as unreachable
    * @param clusterId the ID of the node's cluster, or of its previous cluster if the node is not a
    *     member; empty if the node has no ID yet
+   * @param unavailable the subset of {@code mesh} that is unreachable, exiting or down
+   * @param padding the padding of the request
    */
   record Introduced(
       Map<String, String> settings,
@@ -54,11 +59,13 @@ final class Introductions {
       @Nullable Boolean promised,
       @Nullable List<String> mesh,
       @Nullable Boolean vouches,
-      @Nullable String clusterId)
+      @Nullable String clusterId,
+      @Nullable List<String> unavailable,
+      @Nullable String padding)
       implements Message {
 
     static Introduced membershipConfirmation(boolean vouches) {
-      return new Introduced(Map.of(), null, null, null, null, null, vouches, null);
+      return new Introduced(Map.of(), null, null, null, null, null, vouches, null, null, null);
     }
 
     /** Converts this reply to a probe result. */
@@ -70,6 +77,7 @@ final class Introductions {
           Objects.requireNonNullElse(known, KnownMesh.NONE),
           promised == null || promised,
           joined && mesh != null ? mesh : List.of(),
+          Objects.requireNonNullElse(unavailable, List.of()),
           Objects.requireNonNullElse(clusterId, ""));
     }
   }

@@ -16,14 +16,7 @@ final class JoinDiagnosis {
       List<String> unresponsive,
       LookupProblem lookup,
       MembershipView view) {
-    String problem =
-        "Node "
-            + self
-            + " failed to join within "
-            + settings.joinTimeout().toMillis()
-            + " ms (actormesh.discovery.join-timeout) using "
-            + settings.method().describe()
-            + ": ";
+    String problem = timeoutPrefix(settings, self);
     if (view.selfMember().isPresent()) {
       return new JoinFailedException(problem + admittedButNotUp(view), FIX_CONVERGENCE, tried);
     }
@@ -48,6 +41,32 @@ final class JoinDiagnosis {
     }
     String fix = tried.get(0).equals(self) ? fixForFirstSeed(tried) : fixForOtherSeed(tried);
     return new JoinFailedException(problem + "no response from " + tried + ".", fix, tried);
+  }
+
+  private static String timeoutPrefix(FormationSettings settings, HostPort self) {
+    return "Node "
+        + self
+        + " failed to join within "
+        + settings.joinTimeout().toMillis()
+        + " ms (actormesh.discovery.join-timeout) using "
+        + settings.method().describe()
+        + ": ";
+  }
+
+  /** Returns the failure of a node that found a mesh but did not reach all of its members. */
+  static JoinFailedException membersUnreached(
+      FormationSettings settings, HostPort self, List<HostPort> tried, List<String> members) {
+    return new JoinFailedException(
+        timeoutPrefix(settings, self) + "it cannot reach these members: " + members + ".",
+        FIX_UNREACHED,
+        tried);
+  }
+
+  static String unreachedMembersMessage(List<String> members) {
+    return "This node will join the mesh once it can reach these members: "
+        + members
+        + ". "
+        + FIX_UNREACHED;
   }
 
   /**
@@ -144,6 +163,11 @@ final class JoinDiagnosis {
       "If those nodes are still starting, check that their contact port is open between the nodes."
           + " If they are permanently lost, remove them from the discovery source (on Kubernetes,"
           + " delete the pod).";
+
+  private static final String FIX_UNREACHED =
+      "Check that the cluster port is open in both directions between this node and those members,"
+          + " and that they are not overloaded. If small packets pass, check the MTU of the network"
+          + " path, because the probe is larger than 10 KB.";
 
   private static final String FIX_LOOKUP =
       "Check that the discovery source is available and lists the nodes of this mesh.";

@@ -4,24 +4,21 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.publication.Published;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
-import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +48,7 @@ public final class Joiner {
   private final JoinProgress progress;
   private final FormationDecider decider;
   private final CompletableFuture<MembershipView> joined = new CompletableFuture<>();
+  private volatile Timers.Timer timeout = () -> {};
 
   private Joiner(
       ActorSystem<?> system,
@@ -97,15 +95,14 @@ public final class Joiner {
       ClusterBootstrap.get(system).start();
     }
     Subscription subscription = view.subscribe(this::onView);
-    Cancellable deadline =
-        schedule(settings.joinTimeout(), settings.joinTimeout(), this::onJoinTimeout);
+    scheduleTimeout(settings.joinTimeout());
     Cancellable lookups = schedule(Duration.ZERO, settings.lookupInterval(), this::lookUp);
     system.getWhenTerminated().thenRun(this::onTerminated);
     joined
         .whenComplete(
             (up, e) -> {
               subscription.close();
-              deadline.cancel();
+              timeout.cancel();
               lookups.cancel();
               compatibility.close();
             })
@@ -114,6 +111,10 @@ public final class Joiner {
 
   private Cancellable schedule(Duration initialDelay, Duration interval, Runnable action) {
     return system.scheduler().scheduleWithFixedDelay(initialDelay, interval, action, dispatcher());
+  }
+
+  private void scheduleTimeout(Duration delay) {
+    timeout = Timers.of(system).schedule(delay, this::onJoinTimeout);
   }
 
   private void onView(MembershipView current) {
@@ -180,17 +181,7 @@ public final class Joiner {
       return;
     }
     logPossibleAlias(points);
-    Set<Address> others = new LinkedHashSet<>();
-    points.forEach(point -> others.add(point.addressLike(cluster.selfMember().address())));
-    others.forEach(compatibility::check);
-    others.remove(cluster.selfMember().address());
-    if (!others.isEmpty() && !decider.isRejoining()) {
-      // Try to join through the other seed nodes immediately. The list excludes this node, so Pekko
-      // never forms a cluster from it. A node that may have been removed skips this step and first
-      // checks that it would not be removed again. Addresses of former members are used only after
-      // a probe has shown that they still belong to the same cluster.
-      cluster.manager().tell(new JoinSeedNodes(List.copyOf(others)));
-    }
+    points.forEach(point -> compatibility.check(point.addressLike(cluster.selfMember().address())));
     FormationCandidates candidates =
         new FormationCandidates(
             points.stream().map(HostPort::toString).toList(), List.of(), true, "", seedTimeout());
@@ -217,22 +208,46 @@ public final class Joiner {
   }
 
   private void onJoinTimeout() {
-    FormationRule.Verdict.Wait waiting = decider.lastWait();
-    if (waiting.meshMayExist() && view.get().selfMember().isEmpty()) {
-      // Keep waiting instead of shutting down. A restart would not help, and would only delay the
-      // join once the other nodes are reachable again.
-      LOG.error("{}", JoinDiagnosis.waitingForMeshMessage(waiting.reason()));
+    if (joined.isDone()) {
       return;
     }
+    // The timeout restarts whenever another member replies, so slow members only delay the join.
+    Duration remaining = settings.joinTimeout().minus(decider.joinCheck().sinceProgress());
+    if (remaining.compareTo(Duration.ZERO) > 0) {
+      scheduleTimeout(remaining);
+      return;
+    }
+    boolean admitted = view.get().selfMember().isPresent();
+    List<String> unreached = admitted ? List.of() : decider.joinCheck().unreachedNames();
+    FormationRule.Verdict.Wait waiting = decider.lastWait();
+    if (!admitted && (unreached.isEmpty() ? waiting.meshMayExist() : decider.isRejoining())) {
+      // A former member keeps waiting instead of shutting down. A restart would not help, and would
+      // only delay the join once the other nodes are reachable again.
+      LOG.error(
+          "{}",
+          unreached.isEmpty()
+              ? JoinDiagnosis.waitingForMeshMessage(waiting.reason())
+              : JoinDiagnosis.unreachedMembersMessage(unreached));
+      scheduleTimeout(settings.joinTimeout());
+    } else if (unreached.isEmpty()) {
+      fail(timeoutFailure());
+    } else {
+      fail(JoinDiagnosis.membersUnreached(settings, self, progress.points(), unreached));
+    }
+  }
+
+  private JoinFailedException timeoutFailure() {
     List<HostPort> points = progress.points();
     JoinFailedException failure =
         JoinDiagnosis.timedOut(
             settings, self, points, unresponsiveNames(points), progress.problem(), view.get());
     String systemNames = view.get().selfMember().isEmpty() ? decider.systemNames().problem() : "";
-    if (!systemNames.isEmpty()) {
-      failure =
-          new JoinFailedException(failure.problem() + " " + systemNames, failure.fix(), points);
-    }
+    return systemNames.isEmpty()
+        ? failure
+        : new JoinFailedException(failure.problem() + " " + systemNames, failure.fix(), points);
+  }
+
+  private void fail(JoinFailedException failure) {
     if (joined.completeExceptionally(failure)) {
       EXIT_LOG.error("{}", failure.getMessage());
       CoordinatedShutdown.get(system)

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
@@ -25,7 +24,8 @@ import scala.jdk.javaapi.FutureConverters;
 
 /**
  * A join decider that lets Pekko's cluster bootstrap form a new cluster only when {@link
- * FormationRule} allows it. {@link BootstrapConfig} selects this class.
+ * FormationRule} allows it, and join one only when {@link JoinCheck} does. {@link BootstrapConfig}
+ * selects this class.
  */
 public final class MeshJoinDecider implements JoinDecider {
 
@@ -44,23 +44,21 @@ public final class MeshJoinDecider implements JoinDecider {
 
   @Override
   public Future<JoinDecision> decide(SeedNodesInformation info) {
-    // Pekko ignores a request to join a system with another name, and bootstrap would stop probing.
-    Set<Address> members =
-        info.getAllSeedNodes().stream()
-            .filter(member -> member.system().equals(systemName))
-            .collect(Collectors.toSet());
+    // A contact point can report a mesh whose cluster ports refuse this node's connections.
+    boolean meshExists =
+        info.getAllSeedNodes().stream().anyMatch(member -> member.system().equals(systemName));
     return FutureConverters.asScala(
-        members.isEmpty() || decider.isRejoining()
-            ? decider.evaluate(candidates(info)).thenApply(this::decision)
-            : CompletableFuture.completedStage(new JoinOtherSeedNodes(members)));
+        decider.evaluate(candidates(info)).thenApply(verdict -> decision(verdict, meshExists)));
   }
 
-  private JoinDecision decision(Verdict verdict) {
+  private JoinDecision decision(Verdict verdict, boolean meshExists) {
     if (verdict instanceof Verdict.Join join) {
       return new JoinOtherSeedNodes(
           join.members().stream().map(decider::address).collect(Collectors.toSet()));
     }
-    return verdict instanceof Verdict.Form ? JoinSelf$.MODULE$ : KeepProbing$.MODULE$;
+    return verdict instanceof Verdict.Form && !meshExists
+        ? JoinSelf$.MODULE$
+        : KeepProbing$.MODULE$;
   }
 
   /**

@@ -10,6 +10,8 @@ import java.net.UnknownHostException;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +28,15 @@ final class NodeProbe {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
+  /** The connect timeout of the join check, which allows for a starved JVM on this side. */
+  private static final Duration SLOW_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The time for which a reply counts. A node on a saturated machine can need 20 s. */
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(60);
+
+  /** Random text that is larger than a jumbo frame of 9,000 bytes, even if it is compressed. */
+  private static final String PADDING = randomText(10_000);
+
   /**
    * Matches the messages with which C libraries report a nonexistent host name. Other messages
    * indicate a name server problem.
@@ -40,13 +51,24 @@ final class NodeProbe {
   }
 
   /**
-   * Probes a node. The stage completes within a few seconds and never fails.
+   * Probes a node. The stage never fails. It takes 60 s if the node accepts the connection but does
+   * not reply.
    *
    * @param candidate this node's address to request a promise, or null to only query the node's
    *     state
    */
   CompletionStage<ProbeResult> probe(Address node, @Nullable String candidate) {
-    return connect(node)
+    return probe(node, CONNECT_TIMEOUT, candidate, null);
+  }
+
+  /** Probes a member for {@link JoinCheck}. */
+  CompletionStage<ProbeResult> probeMember(Address node, boolean padded) {
+    return probe(node, SLOW_CONNECT_TIMEOUT, null, padded ? PADDING : null);
+  }
+
+  private CompletionStage<ProbeResult> probe(
+      Address node, Duration connectTimeout, @Nullable String candidate, @Nullable String padding) {
+    return connect(node, connectTimeout)
         .handle(
             (connected, failure) ->
                 failure == null ? NodeStatus.UNRESPONSIVE : statusAfterFailure(failure))
@@ -54,7 +76,7 @@ final class NodeProbe {
             status ->
                 status == NodeStatus.UNRESPONSIVE
                     ? exchange
-                        .ask(node, candidate)
+                        .ask(node, candidate, padding, REPLY_TIMEOUT)
                         .handle(
                             (reply, failure) ->
                                 reply == null ? ProbeResult.of(status) : reply.toProbeResult())
@@ -63,7 +85,7 @@ final class NodeProbe {
 
   /** Requests the state of a node. Fails if the node is unreachable or does not reply. */
   CompletionStage<Introductions.Introduced> queryState(Address node) {
-    return connect(node).thenCompose(connected -> exchange.ask(node, null));
+    return connect(node, CONNECT_TIMEOUT).thenCompose(connected -> exchange.ask(node, null));
   }
 
   /**
@@ -79,13 +101,13 @@ final class NodeProbe {
     return absent ? NodeStatus.ABSENT : NodeStatus.UNREACHABLE;
   }
 
-  private static CompletableFuture<Void> connect(Address node) {
+  private static CompletableFuture<Void> connect(Address node, Duration timeout) {
     CompletableFuture<Void> connected = new CompletableFuture<>();
     try {
       AsynchronousSocketChannel channel = AsynchronousSocketChannel.open();
       var unused =
           Timers.system()
-              .orTimeout(connected, CONNECT_TIMEOUT)
+              .orTimeout(connected, timeout)
               .whenComplete((done, failure) -> close(channel));
       channel.connect(
           new InetSocketAddress(
@@ -96,6 +118,12 @@ final class NodeProbe {
       connected.completeExceptionally(e);
     }
     return connected;
+  }
+
+  private static String randomText(int entropyBytes) {
+    byte[] bytes = new byte[entropyBytes];
+    new SplittableRandom(0).nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
   }
 
   private static void close(AsynchronousSocketChannel channel) {

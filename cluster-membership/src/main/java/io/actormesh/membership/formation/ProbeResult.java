@@ -11,6 +11,7 @@ import java.util.List;
  * @param promised whether the node has promised to join only the mesh that this node may form
  * @param members the addresses of the members in the node's current view; empty if it is not in a
  *     mesh
+ * @param unavailable the subset of {@code members} that is unreachable, exiting or down
  * @param clusterId the ID of the node's current or previous cluster; empty if it has none
  */
 record ProbeResult(
@@ -19,15 +20,26 @@ record ProbeResult(
     KnownMesh known,
     boolean promised,
     List<String> members,
+    List<String> unavailable,
     String clusterId) {
 
   ProbeResult {
     members = List.copyOf(members);
+    unavailable = List.copyOf(unavailable);
   }
 
   /** Creates a result for a node that is not in a mesh or did not report its members. */
   ProbeResult(NodeStatus status, String name, KnownMesh known, boolean promised) {
-    this(status, name, known, promised, List.of(), "");
+    this(status, name, known, promised, List.of(), List.of(), "");
+  }
+
+  boolean hasResponded() {
+    return status == NodeStatus.UNJOINED || status == NodeStatus.MEMBER;
+  }
+
+  /** Returns the addresses of the members that a joining node must reach. */
+  List<String> reachableMembers() {
+    return members.stream().filter(member -> !unavailable.contains(member)).toList();
   }
 
   enum NodeStatus {

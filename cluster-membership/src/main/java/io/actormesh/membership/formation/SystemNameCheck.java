@@ -78,8 +78,9 @@ final class SystemNameCheck {
 
   private String suspicion(String address) {
     return address
-        + " accepts connections but does not respond. Unless that node is overloaded or differs in"
-        + " its address or TLS settings, its actor system name is not '"
+        + " accepts connections but does not respond. Unless that node is overloaded, differs in"
+        + " its address or TLS settings, loses large packets to a wrong MTU, or runs Pekko"
+        + " without Actormesh, its actor system name is not '"
         + self.system()
         + "', and its log contains 'Dropping Handshake Request'. "
         + FIX;

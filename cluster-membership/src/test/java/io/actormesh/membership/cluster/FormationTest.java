@@ -29,6 +29,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +162,25 @@ class FormationTest {
             settings(FormationMethod.seeds(List.of(restarted.address))), Optional.of(folder));
 
     assertThat(TestNode.join(after).member(second.id())).isPresent();
+  }
+
+  @Test
+  void newNodeDoesNotJoinWhileOneMemberIgnoresItsProbes() {
+    TestNode first = node("first");
+    FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
+    Membership mesh = first.start(seeds);
+    TestNode.join(mesh);
+    // This member takes part in gossip, but has no actor that answers probes.
+    TestNode silent = node("silent");
+    Cluster.get(silent.system)
+        .manager()
+        .tell(new Join(Cluster.get(first.system).selfMember().address()));
+    await().atMost(TIMEOUT).until(() -> countUpMembers(mesh.view()) == 2);
+
+    JoinFailedException failure = failureOf(node("new").start(seeds, Duration.ofSeconds(8)).join());
+
+    assertThat(failure).hasMessageContainingAll("cannot reach", silent.address.toString(), "MTU");
+    assertThat(mesh.view().members()).hasSize(2);
   }
 
   private static FormationSettings settings(FormationMethod method) {

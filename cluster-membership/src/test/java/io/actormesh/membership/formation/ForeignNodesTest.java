@@ -18,7 +18,7 @@ class ForeignNodesTest {
   private static final KnownMesh LOCAL_MESH = new KnownMesh(1, Map.of("a:1", "a", "b:1", "b"));
 
   private static ProbeResult node(NodeStatus status, String name, KnownMesh known, String id) {
-    return new ProbeResult(status, name, known, false, List.of(), id);
+    return new ProbeResult(status, name, known, false, List.of(), List.of(), id);
   }
 
   private static NodeStatus statusOfB(String localId, ProbeResult b, String... listed) {

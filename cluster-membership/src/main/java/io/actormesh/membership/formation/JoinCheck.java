@@ -1,0 +1,195 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Keeps a node from joining until it has reached every member that the mesh considers reachable. A
+ * joiner with a broken connection would otherwise be removed again, and disturb the mesh meanwhile.
+ *
+ * <p>Each member must answer one padded probe, which also fails if only large packets are lost.
+ * While the node waits, it refreshes the member list from one member per second, so a member stops
+ * counting when the mesh marks it as unreachable or removes it. This class is thread-safe.
+ */
+final class JoinCheck {
+
+  /** The transport of the probes. */
+  @FunctionalInterface
+  interface Prober {
+    /** Probes a node. The stage never fails, and waits long enough for a starved node. */
+    CompletionStage<ProbeResult> probe(String node, boolean padded);
+  }
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(JoinCheck.class);
+
+  /** The interval between list refreshes, and between connection attempts to one member. */
+  private static final long RETRY_MILLIS = 1_000;
+
+  /** The time after which an unanswered probe is repeated. Its late reply still counts. */
+  private static final long RESEND_MILLIS = 10_000;
+
+  /** The time without progress after which the unreached members are logged. */
+  private static final long WARN_AFTER_MILLIS = 3_000;
+
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
+  private static final int MAX_CONTACTS = 5;
+
+  private final String self;
+  private final Prober prober;
+  private final Timers timers;
+
+  /** The nodes that have replied as members, in the order in which they refresh the list. */
+  private final Set<String> sources = new LinkedHashSet<>();
+
+  private final Set<String> reached = new HashSet<>();
+  private final Map<String, Long> nextProbeMillis = new HashMap<>();
+  private List<String> required = List.of();
+  private Map<String, String> names = Map.of();
+  private CompletableFuture<Void> found = new CompletableFuture<>();
+  private CompletableFuture<Boolean> passed = new CompletableFuture<>();
+  private long nextRefreshMillis;
+  private long progressMillis;
+  private String loggedProblem = "";
+
+  JoinCheck(String self, Prober prober, Timers timers) {
+    this.self = self;
+    this.prober = prober;
+    this.timers = timers;
+    this.progressMillis = timers.nowMillis();
+  }
+
+  synchronized boolean hasFoundMesh() {
+    return !sources.isEmpty();
+  }
+
+  /** Returns a stage that completes once a mesh is found. It replaces the previous stage. */
+  synchronized CompletionStage<Void> whenMeshFound() {
+    found = hasFoundMesh() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+    return found;
+  }
+
+  /** Records the result of probing a node of this cluster, and probes any new members. */
+  synchronized void onResult(String node, ProbeResult result) {
+    if (result.status() == NodeStatus.MEMBER) {
+      onMember(node, result);
+    } else if (result.status() != NodeStatus.UNRESPONSIVE && sources.contains(node)) {
+      // The whole mesh may have stopped, so the search for a mesh starts again.
+      sources.clear();
+    }
+    completeIfPassed();
+  }
+
+  private void onMember(String node, ProbeResult result) {
+    if (nextProbeMillis.isEmpty()) {
+      progressMillis = timers.nowMillis();
+    }
+    if (!hasFoundMesh()) {
+      nextRefreshMillis = timers.nowMillis() + RETRY_MILLIS;
+      required = List.of(node);
+    }
+    sources.add(node);
+    // A node of the first release reports no member list.
+    if (!result.members().isEmpty()) {
+      required = result.reachableMembers().stream().filter(other -> !other.equals(self)).toList();
+      names = result.known().members();
+    }
+    probeUnreached();
+    found.complete(null);
+  }
+
+  /**
+   * Sends the probes that are due, and returns the members to join through. The stage completes as
+   * soon as every member has been reached, or after 500 ms with an empty list. Calls must not
+   * overlap.
+   */
+  synchronized CompletionStage<List<String>> poll() {
+    if (hasFoundMesh() && timers.nowMillis() >= nextRefreshMillis) {
+      nextRefreshMillis = timers.nowMillis() + RETRY_MILLIS;
+      String source = sources.iterator().next();
+      sources.remove(source);
+      sources.add(source);
+      var unused = prober.probe(source, false).thenAccept(result -> onResult(source, result));
+    }
+    probeUnreached();
+    logProblem();
+    passed =
+        contacts().isEmpty() ? new CompletableFuture<>() : CompletableFuture.completedFuture(true);
+    return timers.completeOnTimeout(passed, false, MAX_WAIT).thenApply(ignored -> contacts());
+  }
+
+  private void probeUnreached() {
+    long now = timers.nowMillis();
+    for (String node : unreached()) {
+      if (now >= nextProbeMillis.getOrDefault(node, now)) {
+        nextProbeMillis.put(node, now + RESEND_MILLIS);
+        var unused = prober.probe(node, true).thenAccept(result -> onPaddedResult(node, result));
+      }
+    }
+  }
+
+  private synchronized void onPaddedResult(String node, ProbeResult result) {
+    // An unjoined node has replaced the member at this address, and proves the connection as well.
+    if (result.hasResponded()) {
+      if (reached.add(node)) {
+        progressMillis = timers.nowMillis();
+      }
+    } else if (result.status() != NodeStatus.UNRESPONSIVE) {
+      nextProbeMillis.put(node, timers.nowMillis() + RETRY_MILLIS);
+    }
+    // A node of another cluster may have taken the address of a dead member.
+    if (sources.contains(node) || !Collections.disjoint(result.members(), sources)) {
+      onResult(node, result);
+    }
+    completeIfPassed();
+  }
+
+  private void completeIfPassed() {
+    if (!contacts().isEmpty()) {
+      passed.complete(true);
+    }
+  }
+
+  private List<String> unreached() {
+    return required.stream().filter(node -> hasFoundMesh() && !reached.contains(node)).toList();
+  }
+
+  private synchronized List<String> contacts() {
+    return unreached().isEmpty()
+        ? required.stream().filter(sources::contains).limit(MAX_CONTACTS).toList()
+        : List.of();
+  }
+
+  /** Returns the time since this node found the mesh or last reached another member. */
+  synchronized Duration sinceProgress() {
+    return Duration.ofMillis(timers.nowMillis() - progressMillis);
+  }
+
+  /** Returns the display names of the members that keep this node from joining. */
+  synchronized List<String> unreachedNames() {
+    return unreached().stream()
+        .map(node -> (names.getOrDefault(node, "") + " (" + node + ")").strip())
+        .sorted()
+        .toList();
+  }
+
+  private void logProblem() {
+    if (!unreached().isEmpty() && sinceProgress().toMillis() >= WARN_AFTER_MILLIS) {
+      String problem = JoinDiagnosis.unreachedMembersMessage(unreachedNames());
+      if (!problem.equals(loggedProblem)) {
+        loggedProblem = problem;
+        LOG.warn("{}", problem);
+      }
+    }
+  }
+}
