@@ -89,6 +89,23 @@ enum Database {
     return plainScript;
   }
 
+  /**
+   * Returns a query whose only column is the database's time in milliseconds since the epoch,
+   * whatever the time zones of the server and the session.
+   */
+  String timeQuery() {
+    return switch (this) {
+      case H2 -> "SELECT FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000)";
+      case POSTGRESQL -> "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
+      case MARIADB, MYSQL ->
+          "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000";
+      case SQLSERVER -> "SELECT DATEDIFF_BIG(MILLISECOND, '19700101', SYSUTCDATETIME())";
+      case ORACLE ->
+          "SELECT ROUND((CAST(SYS_EXTRACT_UTC(SYSTIMESTAMP) AS DATE) - DATE '1970-01-01') * 86400)"
+              + " * 1000 + TO_NUMBER(TO_CHAR(SYSTIMESTAMP, 'FF3')) FROM dual";
+    };
+  }
+
   /** Returns the resource path of the schema script in the plugin's JAR. */
   String script() {
     String name =

@@ -5,6 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.state.PooledStatements.Work;
@@ -75,9 +76,9 @@ final class JdbcStateDatabase implements StateDatabase {
   }
 
   @Override
-  public void check() {
+  public void check(DatabaseClock clock) {
     try (Connection connection = pool.getConnection()) {
-      requireWritable(connection);
+      clock.synchronize(() -> readTimeOfPrimary(connection));
       if (!verified || !Tables.allExist(connection)) {
         tables.ensure(connection);
         verified = true;
@@ -93,23 +94,22 @@ final class JdbcStateDatabase implements StateDatabase {
     }
   }
 
-  private void requireWritable(Connection connection) throws SQLException {
-    String query =
+  /** Returns the database's time in milliseconds, and fails if the connection is read-only. */
+  private long readTimeOfPrimary(Connection connection) throws SQLException {
+    String readOnlyColumn =
         switch (database) {
-          case POSTGRESQL -> "SELECT current_setting('transaction_read_only')::boolean";
-          case MARIADB, MYSQL -> "SELECT @@read_only";
-          case H2 -> "SELECT READONLY()";
+          case POSTGRESQL -> ", current_setting('transaction_read_only')::boolean";
+          case MARIADB, MYSQL -> ", @@read_only";
+          case H2 -> ", READONLY()";
           case SQLSERVER, ORACLE -> "";
         };
-    if (query.isEmpty()) {
-      return;
-    }
     try (Statement statement = connection.createStatement();
-        ResultSet readOnly = statement.executeQuery(query)) {
-      if (readOnly.next() && readOnly.getBoolean(1)) {
+        ResultSet row = statement.executeQuery(database.timeQuery() + readOnlyColumn)) {
+      if (row.next() && !readOnlyColumn.isEmpty() && row.getBoolean(2)) {
         throw new SQLException(
             "The connection is read-only (expected: a writable primary)", "25006");
       }
+      return row.getLong(1);
     }
   }
 

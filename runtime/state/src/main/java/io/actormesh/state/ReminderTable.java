@@ -53,9 +53,11 @@ final class ReminderTable implements ReminderStore {
   private static final int MAX_CONNECTIONS = 4;
   private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
+  private final Database database;
   private final HikariDataSource pool;
 
-  private ReminderTable(HikariDataSource pool) {
+  private ReminderTable(Database database, HikariDataSource pool) {
+    this.database = database;
     this.pool = pool;
   }
 
@@ -79,7 +81,13 @@ final class ReminderTable implements ReminderStore {
       // index.
       pool.addDataSourceProperty("prepareThreshold", "0");
     }
-    return new ReminderTable(new HikariDataSource(pool));
+    return new ReminderTable(database, new HikariDataSource(pool));
+  }
+
+  @Override
+  public long currentTimeMillis() {
+    return run(connection -> Jdbc.query(connection, database.timeQuery(), row -> row.getLong(1)))
+        .get(0);
   }
 
   /**
@@ -140,6 +148,14 @@ final class ReminderTable implements ReminderStore {
       String service, long afterMillis, long nowMillis, int limit) {
     String recent = " AND next_try > ? AND next_try <= ? AND failures = 0 ORDER BY next_try DESC";
     return select(recent, limit, service, afterMillis, nowMillis);
+  }
+
+  @Override
+  public List<StoredReminder> findScheduledAhead(
+      String service, long nowMillis, long maxBackoffMillis, int limit) {
+    String ahead =
+        " AND next_try > ? AND (every > 0 AND due - every > ? OR next_try > due AND next_try > ?)";
+    return select(ahead, limit, service, nowMillis, nowMillis, nowMillis + maxBackoffMillis);
   }
 
   @Override

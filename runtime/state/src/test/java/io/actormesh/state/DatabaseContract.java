@@ -170,6 +170,20 @@ abstract class DatabaseContract {
   }
 
   @Test
+  void aPeriodicReminderThatIsMoreThanOneIntervalAwayIsCorrected() throws SQLException {
+    get(diaries.remind("stalled", "daily", LATER));
+    Sql.execute(url, "update actormesh_reminder set every = 86400000 where actor_key = 'stalled'");
+
+    Instant tomorrow = Instant.now().plusSeconds(86_400);
+    await()
+        .atMost(90, SECONDS)
+        .untilAsserted(
+            () ->
+                assertThat(get(diaries.entities().reminders("stalled", 1)).get(0).due())
+                    .isBetween(tomorrow.minusSeconds(30), tomorrow.plusSeconds(120)));
+  }
+
+  @Test
   void keysAreListedInPages() {
     List<String> keys = List.of("page-a", "page-b", "page-c", "page%", "page_");
     keys.forEach(key -> append(key, 2));

@@ -10,6 +10,7 @@ import io.actormesh.runtime.reminder.OrderedWrites;
 import io.actormesh.runtime.reminder.ReminderSender;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.reminder.StoredReminders;
+import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.ReminderStore;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 public final class NodeReminders {
 
   private final DurableNode node;
-  private final InstantSource clock;
+  private final DatabaseClock clock;
   private final Executor blocking;
   private final Optional<ReminderStore> store;
   private final OrderedWrites writes;
@@ -36,15 +37,16 @@ public final class NodeReminders {
   private final CompletionStage<Void> closed;
   private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
 
-  public NodeReminders(DurableNode node, InstantSource clock) {
+  public NodeReminders(DurableNode node, InstantSource nodeClock) {
     this.node = node;
-    this.clock = clock;
     this.blocking = node.blocking();
     this.writes = new OrderedWrites(blocking);
     this.markers =
         new MeshMarkers(
             node.settings().cluster().name(), Membership.nodeId(node.system()).toString());
     this.store = node.state().store().map(backend -> backend.reminders(node.settings().state()));
+    this.clock =
+        new DatabaseClock(nodeClock, node.timers(), () -> store.orElseThrow().currentTimeMillis());
     this.closed =
         store
             .map(backend -> node.system().getWhenTerminated().thenRun(backend::close))
@@ -76,6 +78,10 @@ public final class NodeReminders {
 
   ReminderStore store(String service) {
     return store.orElseThrow(() -> remindersUnavailable(service));
+  }
+
+  DatabaseClock clock() {
+    return clock;
   }
 
   OrderedWrites writes() {
@@ -112,6 +118,7 @@ public final class NodeReminders {
                     reminderStore,
                     blocking,
                     clock,
+                    node.timers(),
                     ownership::holdsFirstPartition))
         .ifPresent(sender -> senders.put(client.contract().name(), sender));
   }

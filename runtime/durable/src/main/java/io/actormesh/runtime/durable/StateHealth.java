@@ -38,6 +38,7 @@ public final class StateHealth {
   private final Supplier<List<PersistenceStats.Snapshot>> services;
   private final NodeReminders reminders;
   private final DurableNode node;
+  private final ClockWarning clockWarning;
   private volatile @Nullable StateDatabase database;
   private volatile @Nullable String problem;
   private volatile boolean hasSucceeded;
@@ -52,6 +53,7 @@ public final class StateHealth {
     this.services = services;
     this.reminders = reminders;
     this.node = node;
+    this.clockWarning = new ClockWarning(node.timers(), LOG::warn);
   }
 
   /**
@@ -79,7 +81,8 @@ public final class StateHealth {
       return;
     }
     try {
-      target.check();
+      target.check(reminders.clock());
+      clockWarning.update(reminders.clock().nodeOffset());
       // The first checks are all complete, because the features start after the database is open.
       if (checkCount < CHECKS_PER_REMINDER_CHECK || checkCount % CHECKS_PER_REMINDER_CHECK == 0) {
         overdue = reminders.countOverdue();
@@ -117,6 +120,7 @@ public final class StateHealth {
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(databaseWarnings);
     Optional.ofNullable(problem).ifPresent(warnings::add);
+    clockWarning.current().ifPresent(warnings::add);
     for (PersistenceStats.Snapshot stats : services.get()) {
       String suffix = " of " + stats.service() + " in the last minute";
       if (stats.writes().recentlyFailed()) {

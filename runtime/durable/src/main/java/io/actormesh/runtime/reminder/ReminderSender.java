@@ -1,6 +1,7 @@
 package io.actormesh.runtime.reminder;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.Rejected;
@@ -38,7 +39,7 @@ public final class ReminderSender<C> {
   private static final Duration EXPRESS_PERIOD = Duration.ofSeconds(2);
 
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-  private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+  static final Duration MAX_BACKOFF = Duration.ofHours(1);
   private static final int MAX_BACKOFF_EXPONENT = 12;
 
   private final ServiceClient<C> client;
@@ -48,6 +49,7 @@ public final class ReminderSender<C> {
   private final Executor blocking;
   private final InstantSource clock;
   private final BooleanSupplier isActiveSender;
+  private final ScheduleRepair repair;
   private final SendWindow window = new SendWindow();
   private final AtomicBoolean reading = new AtomicBoolean();
   private final FailedReminders failures = new FailedReminders();
@@ -60,6 +62,7 @@ public final class ReminderSender<C> {
    * @param keyField the message component that contains the entity key, or {@code
    *     HeldPartitions.NO_FIELD}
    * @param blocking the executor for blocking calls to the store
+   * @param clock the database's clock
    * @param isActiveSender whether this node is currently responsible for sending the reminders
    */
   public ReminderSender(
@@ -68,6 +71,7 @@ public final class ReminderSender<C> {
       ReminderStore store,
       Executor blocking,
       InstantSource clock,
+      Ticker ticker,
       BooleanSupplier isActiveSender) {
     this.client = client;
     this.messages = new ReminderMessages<>(client.contract(), keyField);
@@ -76,6 +80,7 @@ public final class ReminderSender<C> {
     this.blocking = blocking;
     this.clock = clock;
     this.isActiveSender = isActiveSender;
+    this.repair = new ScheduleRepair(client.contract().name(), store, clock, ticker);
   }
 
   /**
@@ -85,6 +90,9 @@ public final class ReminderSender<C> {
   public void tick() {
     window.tick();
     poll();
+    if (isActiveSender()) {
+      repair.startIfDue(blocking);
+    }
   }
 
   /** Returns whether this node is currently responsible for sending the service's reminders. */

@@ -18,6 +18,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * handler should therefore be idempotent, and should reply only after its work is done or
  * persisted.
  *
+ * <p>Reminders are due by the database's clock, and not by the clock of any node.
+ *
  * <p>Operations on the reminders of one key take effect in the order in which they are called on a
  * node, so there is no need to wait for one operation before starting the next. Thread-safe.
  *
@@ -39,8 +41,8 @@ public interface Reminders<C> {
    *
    * @param name identifies the reminder within its entity; an existing reminder with the same name
    *     is replaced
-   * @param time the delivery time. Delivery may be up to a second late, and is immediate if the
-   *     time is in the past
+   * @param time the delivery time, on the database's clock. Delivery may be up to a second late,
+   *     and is immediate if the time is in the past
    * @param message creates the message, such as {@code replyTo -> new Expire(cartId, replyTo)}; the
    *     key in the message, or the key of {@link #forKey}, selects the entity
    * @param <R> the reply type, which must be given explicitly: {@code reminders.<Done>at(...)}

@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jetbrains.annotations.ApiStatus;
@@ -40,6 +41,7 @@ public final class StoredReminders<C> implements Reminders<C> {
    *
    * @param keyField the message component that contains the entity key, or {@code
    *     HeldPartitions.NO_FIELD}
+   * @param clock the database's clock, which may block
    * @param placeholderReplyTo the reply reference that is used to build a message for storage; the
    *     real one is supplied on delivery
    */
@@ -77,7 +79,8 @@ public final class StoredReminders<C> implements Reminders<C> {
   @Override
   public <R> CompletionStage<Done> at(
       String name, Instant time, Function<ActorRef<R>, ? extends C> message) {
-    return put(name, time.toEpochMilli(), 0, message);
+    long dueMillis = time.toEpochMilli();
+    return put(name, () -> dueMillis, 0, message);
   }
 
   @Override
@@ -89,29 +92,35 @@ public final class StoredReminders<C> implements Reminders<C> {
               + interval
               + " (expected: at least 1 second; use an actor timer for shorter intervals)");
     }
-    return put(name, clock.millis() + interval.toMillis(), interval.toMillis(), message);
+    long intervalMillis = interval.toMillis();
+    return put(name, () -> clock.millis() + intervalMillis, intervalMillis, message);
   }
 
   @SuppressWarnings("unchecked") // The placeholder ignores replies of any type.
   private <R> CompletionStage<Done> put(
       String name,
-      long dueMillis,
+      LongSupplier dueTime,
       long intervalMillis,
       Function<ActorRef<R>, ? extends C> message) {
     ReminderMessages.Encoded encoded =
         messages.encode(message.apply((ActorRef<R>) placeholderReplyTo), entityKey);
-    StoredReminder reminder =
-        new StoredReminder(
-            service,
-            encoded.key(),
-            requireName(name),
-            dueMillis,
-            intervalMillis,
-            dueMillis,
-            0,
-            encoded.type(),
-            encoded.bytes());
-    return run(encoded.key(), () -> store.put(reminder));
+    String validName = requireName(name);
+    return run(
+        encoded.key(),
+        () -> {
+          long dueMillis = dueTime.getAsLong();
+          store.put(
+              new StoredReminder(
+                  service,
+                  encoded.key(),
+                  validName,
+                  dueMillis,
+                  intervalMillis,
+                  dueMillis,
+                  0,
+                  encoded.type(),
+                  encoded.bytes()));
+        });
   }
 
   @Override

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public interface ReminderStore extends AutoCloseable {
 
   /**
-   * A pending one-time or periodic reminder. Timestamps are in milliseconds since the epoch.
+   * A pending one-time or periodic reminder. Timestamps are in milliseconds since the epoch, on the
+   * database's clock.
    *
    * @param key the key of the entity that owns the reminder
    * @param name identifies the reminder within its entity
@@ -49,6 +50,9 @@ public interface ReminderStore extends AutoCloseable {
     }
   }
 
+  /** Returns the time on the database's clock, in milliseconds since the epoch. */
+  long currentTimeMillis();
+
   /** Stores a reminder, replacing any reminder of the same entity with the same name. */
   void put(StoredReminder reminder);
 
@@ -82,6 +86,14 @@ public interface ReminderStore extends AutoCloseable {
 
   /** Returns the reminders whose next delivery attempt is due, oldest first. */
   List<StoredReminder> findDue(String service, long nowMillis, int limit);
+
+  /**
+   * Returns the periodic reminders that are due more than one interval after the given time, and
+   * the reminders whose retry is more than the maximum backoff after it. Reads all of the service's
+   * future reminders.
+   */
+  List<StoredReminder> findScheduledAhead(
+      String service, long nowMillis, long maxBackoffMillis, int limit);
 
   /**
    * Reschedules or deletes a reminder, unless it has been replaced or removed since it was read.

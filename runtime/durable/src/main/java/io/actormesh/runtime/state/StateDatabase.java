@@ -31,9 +31,9 @@ public interface StateDatabase {
 
   /**
    * Verifies that actors can read and write. Creates missing tables if the settings allow it, and
-   * replaces the pool's connections if they have become unusable.
+   * replaces the pool's connections if they have become unusable. Also synchronizes the clock.
    */
-  void check();
+  void check(DatabaseClock clock);
 
   PoolStats pool();
 
