@@ -13,6 +13,7 @@ import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateStore;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,11 @@ public final class NodePersistence {
 
   public NodeReminders reminders() {
     return reminders;
+  }
+
+  /** Returns the database's clock, which blocks until the first database check has succeeded. */
+  public InstantSource databaseClock() {
+    return reminders.clock();
   }
 
   public StateHealth health() {

@@ -20,6 +20,7 @@ final class TopicFeature implements Feature {
             durable.node.blocking(),
             node.timers(),
             NodeSystem.clock(),
+            durable.persistence.databaseClock(),
             node.state()::isLeaving),
         node.plan().hostings());
     hooks.warnings("topics", topics::warnings);

@@ -58,7 +58,7 @@ public final class HostedTopic {
         "start the subscriptions",
         DELIVERY_INTERVAL,
         database -> deliveries.update(node.registry().get(), database.consumers()));
-    Retention retention = new Retention(node.clock());
+    Retention retention = new Retention(node.databaseClock());
     repeat(
         "delete the expired messages",
         RETENTION_INTERVAL,

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  *
  * @param database supplies the database, which is absent until the first keyed service has started
  * @param partitions the number of partitions of each keyed service
+ * @param databaseClock the clock by which messages expire, which may block
  * @param leaving returns whether the node is shutting down
  */
 public record TopicEnvironment(
@@ -27,4 +28,5 @@ public record TopicEnvironment(
     Executor blocking,
     Timers timers,
     InstantSource clock,
+    InstantSource databaseClock,
     BooleanSupplier leaving) {}
