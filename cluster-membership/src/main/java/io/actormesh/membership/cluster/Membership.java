@@ -57,6 +57,7 @@ public final class Membership {
   private final MajorityLease lease;
   private final LostConnectionLog lostConnectionLog;
   private final DuplicateMeshDetector duplicateMeshDetector;
+  private final KnownMeshKeeper meshKeeper;
 
   private Membership(
       ActorSystem<?> system,
@@ -66,7 +67,9 @@ public final class Membership {
       ClusterSizeMonitor sizeMonitor,
       MajorityLease lease,
       LostConnectionLog lostConnectionLog,
-      DuplicateMeshDetector duplicateMeshDetector) {
+      DuplicateMeshDetector duplicateMeshDetector,
+      KnownMeshKeeper meshKeeper) {
+    this.meshKeeper = meshKeeper;
     this.duplicateMeshDetector = duplicateMeshDetector;
     this.lostConnectionLog = lostConnectionLog;
     this.sizeMonitor = sizeMonitor;
@@ -175,7 +178,8 @@ public final class Membership {
         sizeMonitor,
         lease,
         lostConnectionLog,
-        duplicateMeshDetector);
+        duplicateMeshDetector,
+        meshKeeper);
   }
 
   /** Returns the ID of the local node. */
@@ -203,12 +207,15 @@ public final class Membership {
 
   /**
    * Returns warnings about the cluster, each with a fix. A warning is issued if {@code
-   * stable-after} is too short for the cluster size, or if a second mesh with the same name exists.
+   * stable-after} is too short for the cluster size, if a second mesh with the same name exists, or
+   * if the member list cannot be saved.
    */
   public List<String> warnings() {
-    return Stream.concat(
+    return Stream.of(
             sizeMonitor.warning(view.get().members().size()).stream(),
-            duplicateMeshDetector.warnings().stream())
+            duplicateMeshDetector.warnings().stream(),
+            meshKeeper.warning().stream())
+        .flatMap(warnings -> warnings)
         .toList();
   }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *   <li>If a reachable node belongs to a mesh, this node joins that mesh.
  *   <li>Nodes that were still members when they stopped form a new mesh only if they are a majority
  *       of the previous mesh, because the other members cannot keep that mesh running without them.
+ *       A node that failed to save its member list does not count.
  *   <li>Nodes that left their mesh gracefully, or never had a mesh, form a new mesh only if every
  *       seed node, discovered node and former member either responds or refuses the connection.
  *   <li>Among the eligible nodes, the first in the list forms the mesh, and only after all other
@@ -100,7 +101,7 @@ final class FormationRule {
     if (known.anyCrashed()) {
       if (!known.hasQuorum(majority)) {
         return new Verdict.Wait(
-            "the previous mesh may still be running on " + known.missing(), true);
+            JoinDiagnosis.noQuorum(known.missing(), known.outdatedNodes()), true);
       }
       if (!unaccountedFor.isEmpty() && stableFor.compareTo(removalTime) < 0) {
         return new Verdict.Wait(

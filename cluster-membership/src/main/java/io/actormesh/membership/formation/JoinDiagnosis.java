@@ -103,6 +103,21 @@ final class JoinDiagnosis {
         + " restart this node.";
   }
 
+  /** Returns the reason why the former members that are present cannot form a new mesh. */
+  static String noQuorum(List<String> missing, List<String> outdated) {
+    String reason =
+        "the previous mesh may still be running" + (missing.isEmpty() ? "" : " on " + missing);
+    return outdated.isEmpty()
+        ? reason
+        : reason
+            + "; the nodes "
+            + outdated
+            + " do not count, because they may have failed to save their member lists (if no mesh"
+            + " is running, make their policy directories writable, delete the file "
+            + KnownMeshFile.OUTDATED
+            + " there and restart them)";
+  }
+
   private static JoinFailedException discoveryFailure(
       String problem, DiscoveredNodes nodes, List<HostPort> found, List<String> unresponsive) {
     String fix =

@@ -10,14 +10,21 @@ import java.util.stream.Collectors;
  * @param changedAt the wall-clock time of the last membership change, in milliseconds. All members
  *     record a change at about the same time, so the most recent record is authoritative
  * @param members the names of the members that could keep the mesh running, by cluster address
+ * @param outdated whether the node may have failed to save a later change. Older releases ignore
+ *     this field
  */
-public record KnownMesh(long changedAt, Map<String, String> members) {
+public record KnownMesh(long changedAt, Map<String, String> members, boolean outdated) {
 
   /** The value for a node that has no known mesh. */
   static final KnownMesh NONE = new KnownMesh(0, Map.of());
 
   public KnownMesh {
     members = Map.copyOf(members);
+  }
+
+  /** Creates a list that is up to date. */
+  public KnownMesh(long changedAt, Map<String, String> members) {
+    this(changedAt, members, false);
   }
 
   boolean isEmpty() {
@@ -31,6 +38,7 @@ public record KnownMesh(long changedAt, Map<String, String> members) {
         members.entrySet().stream()
             .filter(member -> !lost.contains(member.getKey()))
             .filter(member -> !lost.contains(member.getValue()))
-            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)),
+        outdated);
   }
 }

@@ -23,9 +23,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the last known members in {@code members.json}, so that a restarted node can find them.
- * The methods perform blocking I/O and are not thread-safe.
+ * The methods perform blocking I/O. {@link #save} and {@link #setOutdated} may run concurrently
+ * with each other, but not with themselves.
+ *
+ * <p>An empty marker file is named {@code members.outdated} while a change is unsaved, and {@code
+ * members.current} otherwise. Renaming it needs no free space. Older releases ignore the marker.
  */
-public final class KnownMeshFile {
+public final class KnownMeshFile implements KnownMeshSaver.Storage {
 
   private static final Logger LOG = LoggerFactory.getLogger(KnownMeshFile.class);
 
@@ -38,6 +42,8 @@ public final class KnownMeshFile {
 
   private static final int VERSION = 1;
   private static final String NAME = "members.json";
+  private static final String CURRENT = "members.current";
+  static final String OUTDATED = "members.outdated";
 
   private record Content(
       int format,
@@ -47,15 +53,19 @@ public final class KnownMeshFile {
       @Nullable String self) {}
 
   private final Path directory;
-  private boolean failureLogged;
 
   /** Creates an instance for the given directory, which is created on the first save. */
   public KnownMeshFile(Path directory) {
     this.directory = directory;
   }
 
-  /** Returns the saved cluster, or an empty value if the file is missing or unreadable. */
+  /** Returns the saved cluster, which has no members if the file is missing or unreadable. */
   public RememberedCluster load() {
+    RememberedCluster cluster = loadList();
+    return Files.exists(directory.resolve(OUTDATED)) ? cluster.asOutdated() : cluster;
+  }
+
+  private RememberedCluster loadList() {
     Path file = directory.resolve(NAME);
     try {
       return Files.exists(file) ? read(Files.readAllBytes(file)) : RememberedCluster.NONE;
@@ -90,7 +100,15 @@ public final class KnownMeshFile {
       cluster.mesh().members().keySet().stream()
           .filter(isOwnAddress)
           .findFirst()
-          .ifPresent(self -> save(new RememberedCluster(cluster.mesh(), cluster.id(), self)));
+          .ifPresent(self -> trySave(new RememberedCluster(cluster.mesh(), cluster.id(), self)));
+    }
+  }
+
+  private void trySave(RememberedCluster cluster) {
+    try {
+      save(cluster);
+    } catch (IOException e) {
+      LOG.warn("Failed to record this node's former address in {}: {}", this, e.toString());
     }
   }
 
@@ -98,30 +116,44 @@ public final class KnownMeshFile {
    * Saves the cluster atomically, so that a crash of the process or the machine cannot leave a
    * partial file.
    */
-  public void save(RememberedCluster cluster) {
+  @Override
+  public void save(RememberedCluster cluster) throws IOException {
     KnownMesh mesh = cluster.mesh();
     Content saved =
         new Content(
             VERSION, mesh.changedAt(), new TreeMap<>(mesh.members()), cluster.id(), cluster.self());
-    try {
-      Path tempFile = Files.createDirectories(directory).resolve(NAME + ".new");
-      try (FileChannel file = FileChannel.open(tempFile, CREATE, TRUNCATE_EXISTING, WRITE)) {
-        ByteBuffer content = ByteBuffer.wrap(JSON.writeValueAsBytes(saved));
-        while (content.hasRemaining()) {
-          file.write(content);
-        }
-        file.force(true);
+    Path tempFile = Files.createDirectories(directory).resolve(NAME + ".new");
+    try (FileChannel file = FileChannel.open(tempFile, CREATE, TRUNCATE_EXISTING, WRITE)) {
+      ByteBuffer content = ByteBuffer.wrap(JSON.writeValueAsBytes(saved));
+      while (content.hasRemaining()) {
+        file.write(content);
       }
-      Files.move(tempFile, directory.resolve(NAME), ATOMIC_MOVE, REPLACE_EXISTING);
-    } catch (IOException e) {
-      if (!failureLogged) {
-        failureLogged = true;
-        LOG.warn(
-            "Failed to save the mesh members in {}, so they will be unknown after a restart: {}."
-                + " Set actormesh.policies.directory to a writable directory.",
-            directory,
-            e.toString());
-      }
+      file.force(true);
     }
+    Files.move(tempFile, directory.resolve(NAME), ATOMIC_MOVE, REPLACE_EXISTING);
+  }
+
+  @Override
+  public void setOutdated(boolean outdated) throws IOException {
+    Path source = directory.resolve(outdated ? CURRENT : OUTDATED);
+    Path target = directory.resolve(outdated ? OUTDATED : CURRENT);
+    if (Files.exists(source)) {
+      Files.move(source, target, ATOMIC_MOVE, REPLACE_EXISTING);
+    } else if (!Files.exists(target)) {
+      Files.createDirectories(directory);
+      Files.createFile(target);
+    }
+  }
+
+  @Override
+  public void checkWritable() throws IOException {
+    Files.createDirectories(directory);
+    Files.deleteIfExists(directory.resolve(CURRENT));
+    Files.createFile(directory.resolve(CURRENT));
+  }
+
+  @Override
+  public String toString() {
+    return directory.resolve(NAME).toString();
   }
 }

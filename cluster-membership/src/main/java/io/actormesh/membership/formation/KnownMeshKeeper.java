@@ -4,6 +4,7 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class KnownMeshKeeper {
 
   private final ActorSystem<?> system;
   private final FormationDecider decider;
-  private final Optional<KnownMeshFile> file;
+  private final Optional<KnownMeshSaver> saver;
   private final Supplier<MembershipView> view;
   private final Supplier<RegistrySnapshot> registry;
   private final InstantSource clock;
@@ -42,7 +43,7 @@ public final class KnownMeshKeeper {
       InstantSource clock) {
     this.system = system;
     this.decider = FormationDecider.of(system);
-    this.file = file;
+    this.saver = file.map(target -> new KnownMeshSaver(target, Timers.of(system)));
     this.view = view;
     this.registry = registry;
     this.clock = clock;
@@ -61,7 +62,9 @@ public final class KnownMeshKeeper {
       Supplier<RegistrySnapshot> registry,
       InstantSource clock) {
     KnownMeshKeeper keeper = new KnownMeshKeeper(system, file, view, registry, clock);
-    file.map(KnownMeshFile::load).ifPresent(keeper.decider::remember);
+    String self = view.get().self().address();
+    keeper.saver.ifPresent(
+        saver -> saver.start(self, file.orElseThrow().load(), keeper.decider::remember));
     return keeper;
   }
 
@@ -86,13 +89,20 @@ public final class KnownMeshKeeper {
           .scheduleOnce(
               leaving ? Duration.ZERO : DEBOUNCE_DELAY,
               this::update,
-              system.dispatchers().lookup(DispatcherSelector.blocking()));
+              system
+                  .dispatchers()
+                  .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
     }
   }
 
   /** Returns the names of the last known members, by cluster address. */
   public Map<String, String> names() {
     return decider.knownMesh().members();
+  }
+
+  /** Returns a warning with a fix while the members cannot be saved. */
+  public Optional<String> warning() {
+    return saver.flatMap(KnownMeshSaver::warning);
   }
 
   private synchronized void update() {
@@ -110,13 +120,14 @@ public final class KnownMeshKeeper {
     RememberedCluster before = decider.remembered();
     String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
     String self = view.get().self().address();
-    boolean sameMembers = members.equals(before.mesh().members());
+    boolean sameMembers = members.equals(before.mesh().members()) && !before.mesh().outdated();
     RememberedCluster now =
         new RememberedCluster(
             sameMembers ? before.mesh() : new KnownMesh(clock.millis(), members), id, self);
     if (!now.equals(before)) {
+      // The saver comes first, so that it does not report the stored list after this newer one.
+      saver.ifPresent(target -> target.save(now));
       decider.remember(now);
-      file.ifPresent(target -> target.save(now));
     }
   }
 

@@ -10,8 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Merges the member lists that several nodes have saved of their previous mesh, ignoring outdated
- * lists.
+ * Merges the member lists that several nodes have saved of their previous mesh, ignoring old lists.
+ *
+ * <p>A quorum is safe because the previous mesh cannot have changed without one of its nodes saving
+ * the change. A node whose list is {@linkplain KnownMesh#outdated() outdated} gives no such
+ * guarantee, so it counts as missing.
  */
 final class KnownMeshes {
 
@@ -24,11 +27,12 @@ final class KnownMeshes {
   private record MemberList(String holder, String name, KnownMesh mesh) {
 
     /**
-     * Returns whether the node was still a member when it stopped, rather than having left
-     * gracefully.
+     * Returns whether the node may still have been a member when it stopped, rather than having
+     * left gracefully.
      */
     boolean crashed() {
-      return mesh.members().containsKey(holder)
+      return mesh.outdated()
+          || mesh.members().containsKey(holder)
           || (!name.isEmpty() && mesh.members().containsValue(name));
     }
   }
@@ -96,6 +100,15 @@ final class KnownMeshes {
         .toList();
   }
 
+  /** Returns the addresses of the responding nodes whose lists are outdated. */
+  List<String> outdatedNodes() {
+    return nodes.entrySet().stream()
+        .filter(node -> node.getValue().known().outdated())
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
   /** Returns the addresses of all members of the previous mesh. */
   Stream<String> addresses() {
     return newest.stream().flatMap(KnownMeshes::members).map(Map.Entry::getKey).distinct().sorted();
@@ -141,12 +154,14 @@ final class KnownMeshes {
    */
   private boolean isPresent(Map.Entry<String, String> member) {
     ProbeResult result = nodes.get(member.getKey());
-    return (result != null
-            && result.status() == NodeStatus.UNJOINED
-            && !isMemberName(result.name()))
+    return (result != null && countsForQuorum(result) && !isMemberName(result.name()))
         || (!member.getValue().isEmpty()
             && nodes.values().stream()
-                .filter(node -> node.status() == NodeStatus.UNJOINED)
+                .filter(KnownMeshes::countsForQuorum)
                 .anyMatch(node -> node.name().equals(member.getValue())));
+  }
+
+  private static boolean countsForQuorum(ProbeResult node) {
+    return node.status() == NodeStatus.UNJOINED && !node.known().outdated();
   }
 }

@@ -1,5 +1,8 @@
 package io.actormesh.membership.formation;
 
+import java.util.HashSet;
+import java.util.Set;
+
 /**
  * The cluster that a node last belonged to.
  *
@@ -10,6 +13,18 @@ package io.actormesh.membership.formation;
 public record RememberedCluster(KnownMesh mesh, String id, String self) {
 
   static final RememberedCluster NONE = new RememberedCluster(KnownMesh.NONE, "", "");
+
+  /** Returns a copy whose member list is marked as possibly outdated. */
+  RememberedCluster asOutdated() {
+    return new RememberedCluster(new KnownMesh(mesh.changedAt(), mesh.members(), true), id, self);
+  }
+
+  /** Returns the addresses of the members other than this node. */
+  Set<String> otherMembers() {
+    Set<String> others = new HashSet<>(mesh.members().keySet());
+    others.remove(self);
+    return others;
+  }
 
   /**
    * Returns the name that this node has in the saved member list. This differs from the current

@@ -16,6 +16,7 @@ import io.actormesh.membership.formation.ListedNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,6 +182,25 @@ class FormationTest {
 
     assertThat(failure).hasMessageContainingAll("cannot reach", silent.address.toString(), "MTU");
     assertThat(mesh.view().members()).hasSize(2);
+  }
+
+  @Test
+  void failedSaveOfMemberListIsReportedAndRepeated(@TempDir Path folder) throws IOException {
+    Path obstacle = Files.createDirectory(folder.resolve("members.json.new"));
+    TestNode first = node("first");
+    FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
+    Membership membership = first.start(settings(seeds), Optional.of(folder));
+    TestNode.join(membership);
+    TestNode.join(node("second").start(seeds));
+    KnownMeshFile file = new KnownMeshFile(folder);
+    await().atMost(TIMEOUT).until(() -> file.load().mesh().outdated());
+    assertThat(membership.warnings()).anyMatch(text -> text.contains("Failed to save"));
+
+    Files.delete(obstacle);
+
+    await().atMost(TIMEOUT).until(() -> !file.load().mesh().outdated());
+    assertThat(file.load().mesh().members()).hasSize(2);
+    assertThat(membership.warnings()).noneMatch(text -> text.contains("Failed to save"));
   }
 
   private static FormationSettings settings(FormationMethod method) {

@@ -173,6 +173,31 @@ class FormationRuleTest {
         .isInstanceOf(Verdict.Form.class);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1+ 2+ 3- | 1 2 3 | 1     | Wait",
+        "1+ 2+ 3+ | 1 2 3 | 1 2 3 | Wait",
+        "1+ 2+ 3+ | 1 2 3 | 1     | Form",
+        // The first mesh forms even on a read-only disk.
+        "1+ 2- 3- | ''    | 1     | Form",
+      })
+  void nodeWithOutdatedListDoesNotCountForQuorum(
+      String states, String known, String outdated, String verdict) {
+    Map<String, ProbeResult> nodes = nodes(states, known);
+    KnownMesh list =
+        new KnownMesh(1_000, known.isEmpty() ? Map.of() : mesh(0, known).members(), true);
+    for (String port : outdated.split(" ", -1)) {
+      nodes.put(address(port), new ProbeResult(NodeStatus.UNJOINED, "n" + port, list, true));
+    }
+    Verdict actual = rule(true).evaluate(address("1"), seeds("1 2 3"), nodes, LONG_TIME);
+    assertThat(actual.getClass().getSimpleName()).isEqualTo(verdict);
+    if (actual instanceof Verdict.Wait wait) {
+      assertThat(wait.reason()).contains("members.outdated");
+    }
+  }
+
   @Test
   void recognizesNodeWithNewAddressByName() {
     Map<String, ProbeResult> nodes = nodes("1+ 2? 3?", "1 2 3");

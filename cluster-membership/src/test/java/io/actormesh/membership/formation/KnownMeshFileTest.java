@@ -27,7 +27,7 @@ class KnownMeshFileTest {
   }
 
   @Test
-  void loadReturnsLastSavedState() {
+  void loadReturnsLastSavedState() throws IOException {
     assertThat(file().load()).isEqualTo(RememberedCluster.NONE);
     file().save(new RememberedCluster(new KnownMesh(1, Map.of("10.0.0.3:7355", "c")), "", ""));
     RememberedCluster later = new RememberedCluster(MESH, "id-1", "10.0.0.1:7355");
@@ -36,13 +36,28 @@ class KnownMeshFileTest {
   }
 
   @Test
-  void recordsLocalAddressOnlyIfFileHasNone() {
+  void recordsLocalAddressOnlyIfFileHasNone() throws IOException {
     file().save(new RememberedCluster(MESH, "", ""));
 
     file().recordSelf("10.0.0.2:7355"::equals);
     file().recordSelf("10.0.0.1:7355"::equals);
 
     assertThat(file().load().memberName("10.0.0.9:7355")).isEqualTo("b");
+  }
+
+  @Test
+  void outdatedMarkSurvivesRestartAndLeavesTheListForOlderReleases() throws IOException {
+    RememberedCluster cluster = new RememberedCluster(MESH, "id-1", "");
+    file().save(cluster);
+    String content = Files.readString(storedFile());
+
+    file().setOutdated(true);
+    assertThat(Files.readString(storedFile())).isEqualTo(content);
+    assertThat(file().load()).isEqualTo(cluster.asOutdated());
+
+    file().setOutdated(false);
+    file().checkWritable();
+    assertThat(file().load()).isEqualTo(cluster);
   }
 
   @Test

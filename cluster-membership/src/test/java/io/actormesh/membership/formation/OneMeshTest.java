@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.SimulatedDisk.State;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -25,9 +28,9 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 /**
- * Verifies that no sequence of network partitions, crashes and restarts produces a second mesh. In
- * the model, the members of a mesh resolve a partition as the split brain resolver does, and downed
- * nodes are restarted.
+ * Verifies that no sequence of network partitions, crashes, restarts and disk faults produces a
+ * second mesh. In the model, the members of a mesh resolve a partition as the split brain resolver
+ * does, and downed nodes are restarted.
  */
 class OneMeshTest {
 
@@ -43,12 +46,21 @@ class OneMeshTest {
     private final boolean[] up = new boolean[NODES];
     private final KnownMesh[] known = new KnownMesh[NODES];
     private final List<Set<Integer>> meshes = new ArrayList<>();
+    private final VirtualTime time = new VirtualTime();
+    private final SimulatedDisk[] disks = new SimulatedDisk[NODES];
+    private final KnownMeshSaver[] savers = new KnownMeshSaver[NODES];
+    private boolean ignoresMarks;
     private long now = 1;
 
     Model(int seeds) {
+      this(seeds, NODES);
+    }
+
+    Model(int seeds, int running) {
       this.seeds = seeds;
-      Arrays.fill(known, KnownMesh.NONE);
-      Arrays.fill(up, true);
+      Arrays.setAll(disks, node -> new SimulatedDisk());
+      IntStream.range(0, NODES).forEach(this::restart);
+      Arrays.fill(up, 0, running, true);
       settle();
     }
 
@@ -58,9 +70,53 @@ class OneMeshTest {
         case 0 -> crash(node);
         case 1, 2, 3 -> side[node] = 1 - side[node];
         case 4 -> Arrays.fill(side, 0);
-        default -> up[node] = true;
+        case 5, 6 -> up[node] = true;
+        default -> setDisk(node, State.values()[type - 7]);
       }
       settle();
+    }
+
+    /**
+     * Changes the state of a disk. A disk that has rejected even the mark stays faulty until its
+     * node is a member again, because it would otherwise look like a healthy disk after a power
+     * failure.
+     */
+    private void setDisk(int node, State state) {
+      State before = disks[node].state();
+      if ((before != State.READ_ONLY && before != State.FROZEN) || isMember(node)) {
+        disks[node].setState(state);
+        time.advance(Duration.ofSeconds(2));
+      }
+    }
+
+    private boolean isMember(int node) {
+      return meshes.stream().anyMatch(mesh -> mesh.contains(node));
+    }
+
+    /** Replaces the node's memory with the content of its disk. */
+    private void restart(int node) {
+      savers[node] =
+          disks[node].restart(
+              address(node),
+              time,
+              stored ->
+                  known[node] =
+                      ignoresMarks
+                          ? new KnownMesh(stored.mesh().changedAt(), stored.mesh().members())
+                          : stored.mesh());
+    }
+
+    private void saveMembers() {
+      for (Set<Integer> mesh : meshes) {
+        KnownMesh list = remembered(mesh);
+        for (int node : mesh) {
+          if (known[node].outdated() || !known[node].members().equals(list.members())) {
+            known[node] = list;
+            savers[node].save(new RememberedCluster(list, "", address(node)));
+          }
+        }
+      }
+      time.advance(Duration.ofSeconds(1));
     }
 
     private void crash(int node) {
@@ -80,11 +136,11 @@ class OneMeshTest {
           }
         }
       }
+      List<Integer> before = meshes.stream().flatMap(Set::stream).toList();
       meshes.clear();
       meshes.addAll(surviving);
-      for (Set<Integer> mesh : meshes) {
-        mesh.forEach(node -> known[node] = remembered(mesh));
-      }
+      before.stream().filter(node -> !isMember(node)).forEach(this::restart);
+      saveMembers();
     }
 
     private void settle() {
@@ -97,7 +153,7 @@ class OneMeshTest {
     }
 
     private void start(int node) {
-      if (!up[node] || meshes.stream().anyMatch(mesh -> mesh.contains(node))) {
+      if (!up[node] || isMember(node)) {
         return;
       }
       Verdict verdict =
@@ -112,7 +168,7 @@ class OneMeshTest {
             .orElseThrow()
             .add(node);
       }
-      meshes.forEach(mesh -> mesh.forEach(member -> known[member] = remembered(mesh)));
+      saveMembers();
     }
 
     private FormationCandidates candidates() {
@@ -135,9 +191,8 @@ class OneMeshTest {
       if (!up[node]) {
         return ProbeResult.of(NodeStatus.ABSENT);
       }
-      boolean member = meshes.stream().anyMatch(mesh -> mesh.contains(node));
       return new ProbeResult(
-          member ? NodeStatus.MEMBER : NodeStatus.UNJOINED, "n" + node, known[node], true);
+          isMember(node) ? NodeStatus.MEMBER : NodeStatus.UNJOINED, "n" + node, known[node], true);
     }
 
     private KnownMesh remembered(Set<Integer> mesh) {
@@ -167,6 +222,47 @@ class OneMeshTest {
     for (int event : events) {
       model.event(event / NODES, event % NODES);
       assertThat(model.meshes).as("after event " + event).hasSizeLessThanOrEqualTo(1);
+    }
+  }
+
+  /** Returns whether a random schedule with disk faults produces a second mesh. */
+  private static boolean formsSecondMesh(long seed, boolean ignoresMarks) {
+    SplittableRandom random = new SplittableRandom(seed);
+    // The mesh starts with three nodes, which include all seed nodes.
+    Model model = new Model(1 + random.nextInt(3), 3);
+    model.ignoresMarks = ignoresMarks;
+    for (int step = 0; step < 25 && model.meshes.size() <= 1; step++) {
+      model.event(random.nextInt(7 + State.values().length), random.nextInt(NODES));
+    }
+    return model.meshes.size() > 1;
+  }
+
+  @Example
+  @Tag("extended")
+  void failedAndDelayedSavesProduceNoSecondMesh() {
+    assertThat(IntStream.range(0, 3_000).filter(seed -> formsSecondMesh(seed, false)))
+        .as("seeds with a second mesh")
+        .isEmpty();
+  }
+
+  @Example
+  void simulationFindsSecondMeshIfOutdatedListsCount() {
+    assertThat(IntStream.range(0, 3_000).anyMatch(seed -> formsSecondMesh(seed, true))).isTrue();
+  }
+
+  @Example
+  void nodesThatMissedTheGrowthOfTheMeshDoNotFormAnother() {
+    for (State state : State.values()) {
+      for (int seeds = 1; seeds <= 3; seeds++) {
+        Model model = new Model(seeds, 3);
+        model.setDisk(0, state);
+        model.setDisk(1, state);
+        model.event(5, 3);
+        model.event(5, 4);
+        model.event(1, 0);
+        model.event(1, 1);
+        assertThat(model.meshes).as("%s, %d seeds", state, seeds).containsExactly(Set.of(2, 3, 4));
+      }
     }
   }
 
