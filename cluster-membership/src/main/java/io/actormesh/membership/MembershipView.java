@@ -40,6 +40,22 @@ public final class MembershipView {
     return new MembershipView(0, self, new TreeMap<>(), Map.of());
   }
 
+  /**
+   * Returns a view of the given members.
+   *
+   * @param unreachableFor maps each unreachable node to the members that have marked it as
+   *     unreachable
+   */
+  public static MembershipView of(
+      long version,
+      NodeId self,
+      Collection<Member> members,
+      Map<NodeId, Set<NodeId>> unreachableFor) {
+    SortedMap<NodeId, Member> byId = new TreeMap<>();
+    members.forEach(member -> byId.put(member.id(), member));
+    return new MembershipView(version, self, byId, Map.copyOf(unreachableFor));
+  }
+
   /** Returns the version of this view, which increases by one with each change. */
   public long version() {
     return version;
