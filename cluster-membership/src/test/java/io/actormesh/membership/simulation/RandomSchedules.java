@@ -1,0 +1,187 @@
+package io.actormesh.membership.simulation;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** The generators of random schedules, for three or more machines. */
+final class RandomSchedules {
+
+  private static final List<Link.Fault> LINK_FAULTS = List.of(Link.Fault.values());
+
+  private final SplittableRandom random;
+  private final Schedule schedule;
+
+  private RandomSchedules(String name, long seed, int size) {
+    this.random = new SplittableRandom(seed);
+    this.schedule = new Schedule(name, seed, size);
+    schedule.oldest(anyMachine());
+    if (random.nextInt(3) == 0) {
+      schedule.slowCalls();
+    }
+  }
+
+  /**
+   * Returns faults of one machine, beside a fully connected majority. No other machine may be
+   * harmed, except that either end of a single broken link may be.
+   */
+  static Schedule oneFaultyNode(long seed, int size) {
+    RandomSchedules generator = new RandomSchedules("one faulty node", seed, size);
+    if (generator.random.nextInt(8) == 0) {
+      generator.addSingleLinkFault();
+    } else {
+      generator.addFaultsOfOneMachine();
+    }
+    return generator.schedule;
+  }
+
+  /** Returns any combination of faults. Only safety and recovery are required. */
+  static Schedule anything(long seed, int size) {
+    return new RandomSchedules("anything", seed, size).addAnything(false);
+  }
+
+  /** Returns faults like {@link #anything}, while machines switch between the two protocols. */
+  static Schedule mixedVersions(long seed, int size) {
+    return new RandomSchedules("mixed versions", seed, size).addAnything(true);
+  }
+
+  /**
+   * Returns a rolling update to the second protocol, with a clean partition at a random point. Only
+   * safety and recovery are required.
+   */
+  static Schedule updateWithPartition(long seed, int size) {
+    RandomSchedules generator = new RandomSchedules("update with partition", seed, size);
+    Schedule s = generator.schedule.mayEnd(generator.schedule.allBut());
+    int partitionAt = generator.anyMachine();
+    for (int number = 1; number <= size; number++) {
+      s.install(number, true).drain(number);
+      if (number == partitionAt) {
+        s.waitMillis(generator.random.nextLong(10_000));
+        s.isolate(generator.someOf(s.allBut(), 1));
+        s.waitMillis(generator.random.nextLong(40_000)).heal();
+      }
+      s.waitSeconds(1).awaitWhole();
+    }
+    return s;
+  }
+
+  private void addSingleLinkFault() {
+    int number = anyMachine();
+    int peer = oneOf(schedule.allBut(number));
+    schedule.oneMayEnd(number, peer);
+    addLinkFault(new int[] {number}, new int[] {peer});
+    schedule.waitMillis(duration());
+  }
+
+  private void addFaultsOfOneMachine() {
+    int number = anyMachine();
+    schedule.mayEnd(number);
+    if (random.nextInt(5) == 0) {
+      schedule.absent(number);
+      if (random.nextBoolean()) {
+        addLinkFault(new int[] {number}, someOf(schedule.allBut(number), 2));
+      }
+      schedule.start(number).waitMillis(random.nextLong(3_000));
+    }
+    for (int faults = random.nextInt(1, 5); faults > 0; faults--) {
+      if (random.nextBoolean()) {
+        // With fewer than two broken links, the peer would be as much at fault as this machine.
+        addLinkFault(new int[] {number}, someOf(schedule.allBut(number), 2));
+      } else {
+        addProcessFault(number);
+      }
+      waitAndMaybeHeal();
+    }
+  }
+
+  private Schedule addAnything(boolean mixed) {
+    int[] all = schedule.allBut();
+    schedule.mayEnd(all);
+    if (mixed) {
+      schedule.updated(someOf(all, 1));
+    }
+    if (random.nextInt(4) == 0) {
+      schedule.absent(anyMachine());
+    }
+    for (int faults = random.nextInt(2, 8); faults > 0; faults--) {
+      int number = anyMachine();
+      if (mixed) {
+        schedule.install(number, random.nextBoolean());
+      }
+      switch (random.nextInt(10)) {
+        case 0, 1 -> schedule.isolate(someOf(all, 1));
+        case 2, 3 -> addLinkFault(someOf(all, 1), someOf(all, 1));
+        case 4 -> addLinkFault(new int[] {number}, someOf(all, 1));
+        case 5 -> schedule.starve(backlog(), random.nextBoolean() ? all : someOf(all, 1));
+        case 6 -> schedule.start(number);
+        default -> addProcessFault(number);
+      }
+      waitAndMaybeHeal();
+    }
+    return schedule;
+  }
+
+  private void addLinkFault(int[] a, int[] b) {
+    Link.Fault fault =
+        random.nextBoolean() ? Link.Fault.CUT : LINK_FAULTS.get(random.nextInt(LINK_FAULTS.size()));
+    switch (random.nextInt(4)) {
+      case 0 -> schedule.oneWay(fault, a, b);
+      case 1 -> schedule.oneWay(fault, b, a);
+      default -> schedule.between(fault, a, b);
+    }
+  }
+
+  private void addProcessFault(int number) {
+    switch (random.nextInt(11)) {
+      case 0 -> schedule.pause(number, duration());
+      case 1 -> schedule.suspend(number, duration());
+      case 2 -> schedule.stepWallClock(number, random.nextLong(-7_200_000, 7_200_000));
+      case 3 -> schedule.starve(backlog(), number);
+      case 4 -> schedule.crash(number);
+      case 5 -> schedule.kill(number);
+      case 6 -> schedule.drain(number);
+      case 7 -> schedule.takeAddress(number);
+      case 8 -> schedule.blockLog(number, true).isolate(number);
+      case 9 ->
+          schedule
+              .isolate(number)
+              .waitMillis(random.nextLong(8_000))
+              .operatorDowns(number, oneOf(schedule.allBut(number)));
+      default -> schedule.isolate(number);
+    }
+  }
+
+  private void waitAndMaybeHeal() {
+    schedule.waitMillis(duration());
+    if (random.nextInt(3) == 0) {
+      schedule.heal().waitMillis(random.nextLong(8_000));
+    }
+  }
+
+  /** Returns a time of up to 35 s, which is most often near the protocols' timeouts. */
+  private long duration() {
+    return random.nextLong(100, random.nextInt(3) == 0 ? 35_000 : 12_000);
+  }
+
+  private long backlog() {
+    return random.nextLong(2_000, 10_001);
+  }
+
+  private int anyMachine() {
+    return random.nextInt(schedule.size) + 1;
+  }
+
+  private int oneOf(int[] numbers) {
+    return numbers[random.nextInt(numbers.length)];
+  }
+
+  /** Returns a random subset with at least the given number of elements. */
+  private int[] someOf(int[] numbers, int min) {
+    BitSet chosen = new BitSet();
+    int count = random.nextInt(min, numbers.length + 1);
+    while (chosen.cardinality() < count) {
+      chosen.set(oneOf(numbers));
+    }
+    return chosen.stream().toArray();
+  }
+}

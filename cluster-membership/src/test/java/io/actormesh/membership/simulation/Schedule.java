@@ -1,0 +1,279 @@
+package io.actormesh.membership.simulation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A sequence of faults, and the harm that they may do. Machines are numbered from 1. Only the steps
+ * that wait take time. By default, no process may be downed, halt or restart its work, except by a
+ * step that kills or drains it.
+ */
+final class Schedule {
+
+  private record Step(String text, Consumer<World> action) {}
+
+  private static final long MAX_WAIT_MILLIS = 120_000;
+
+  final long seed;
+  final int size;
+  final Tolerance tolerance = new Tolerance();
+  private final String name;
+  private final List<Integer> founders = new ArrayList<>();
+  private final BitSet updated = new BitSet();
+  private final List<Step> steps = new ArrayList<>();
+  private boolean slowCalls;
+
+  Schedule(String name, long seed, int size) {
+    this.name = name;
+    this.seed = seed;
+    this.size = size;
+    IntStream.rangeClosed(1, size).forEach(founders::add);
+  }
+
+  /** Returns the numbers of all machines except the given ones. */
+  int[] allBut(int... excluded) {
+    BitSet set = Bits.of(excluded);
+    return IntStream.rangeClosed(1, size).filter(number -> !set.get(number)).toArray();
+  }
+
+  /** Makes a machine the oldest member, which runs the singleton. The default is machine 1. */
+  Schedule oldest(int number) {
+    founders.remove(Integer.valueOf(number));
+    founders.add(0, number);
+    return this;
+  }
+
+  /** Leaves a machine out of the initial mesh, until {@link #start} or the end of the faults. */
+  Schedule absent(int number) {
+    founders.remove(Integer.valueOf(number));
+    return this;
+  }
+
+  /** Runs the second protocol on the given machines from the beginning. */
+  Schedule updated(int... numbers) {
+    updated.or(Bits.of(numbers));
+    return this;
+  }
+
+  /** Makes calls take 6 s, so that stopping uses all of its time. */
+  Schedule slowCalls() {
+    slowCalls = true;
+    return this;
+  }
+
+  Schedule mayEnd(int... numbers) {
+    tolerance.mayEnd.or(Bits.of(numbers));
+    return this;
+  }
+
+  Schedule oneMayEnd(int... numbers) {
+    tolerance.maxHarmed = 1;
+    return mayEnd(numbers);
+  }
+
+  Schedule mayRestartWork(int... numbers) {
+    tolerance.mayRestartWork.or(Bits.of(numbers));
+    return this;
+  }
+
+  Schedule waitMillis(long millis) {
+    return step("wait " + millis + " ms", world -> world.advance(millis));
+  }
+
+  Schedule waitSeconds(long seconds) {
+    return waitMillis(seconds * 1_000);
+  }
+
+  /** Waits for up to 2 minutes until all running machines are up and all work is served. */
+  Schedule awaitWhole() {
+    return step(
+        "await a whole mesh",
+        world -> world.advanceUntil(() -> world.invariants.defect() == null, MAX_WAIT_MILLIS));
+  }
+
+  /** Adds a fault to the links from each machine of one group to each machine of another. */
+  Schedule oneWay(Link.Fault fault, int[] from, int[] to) {
+    return step(
+        fault + " " + Bits.of(from) + " -> " + Bits.of(to),
+        world -> addFault(world, fault, from, to));
+  }
+
+  /** Adds a fault to both directions between two groups. */
+  Schedule between(Link.Fault fault, int[] a, int[] b) {
+    return step(
+        fault + " " + Bits.of(a) + " <-> " + Bits.of(b),
+        world -> {
+          addFault(world, fault, a, b);
+          addFault(world, fault, b, a);
+        });
+  }
+
+  private static void addFault(World world, Link.Fault fault, int[] senders, int[] receivers) {
+    for (int from : senders) {
+      for (int to : receivers) {
+        if (from != to) {
+          world.network.link(from, to).add(fault);
+        }
+      }
+    }
+  }
+
+  /** Adds a fault to all links between the given machines and the rest. */
+  Schedule around(Link.Fault fault, int... numbers) {
+    return between(fault, numbers, allBut(numbers));
+  }
+
+  Schedule isolate(int... numbers) {
+    return around(Link.Fault.CUT, numbers);
+  }
+
+  Schedule cut(int number, int... peers) {
+    return between(Link.Fault.CUT, new int[] {number}, peers);
+  }
+
+  /** Ends the faults of all links. */
+  Schedule heal() {
+    return step("heal", world -> world.network.heal());
+  }
+
+  Schedule pause(int number, long millis) {
+    return onProcess(
+        "pause " + millis + " ms", number, node -> node.scheduler.pause(millis, false));
+  }
+
+  /** Pauses a process together with its monotonic clock. */
+  Schedule suspend(int number, long millis) {
+    return onProcess(
+        "suspend " + millis + " ms", number, node -> node.scheduler.pause(millis, true));
+  }
+
+  Schedule stepWallClock(int number, long millis) {
+    return onMachines(
+        "step wall clock " + millis + " ms", m -> m.wallOffsetMillis += millis, number);
+  }
+
+  /** Delays the timers and incoming messages of machines. A backlog of zero ends that. */
+  Schedule starve(long backlogMillis, int... numbers) {
+    return step(
+        "starve " + backlogMillis + " ms " + Bits.of(numbers),
+        world -> {
+          for (int number : numbers) {
+            world.machine(number).starve(backlogMillis, world.nowMillis());
+          }
+        });
+  }
+
+  /** Makes machines measure CPU contention, although they remain responsive. */
+  Schedule saturate(int... numbers) {
+    return onMachines("saturate", machine -> machine.slowdown = 25, numbers);
+  }
+
+  /** Blocks or unblocks a machine's log. While it is blocked, neither work nor process can stop. */
+  Schedule blockLog(int number, boolean blocked) {
+    return onMachines(blocked ? "block log" : "unblock log", m -> m.logBlocked = blocked, number);
+  }
+
+  /** Kills a process. The supervisor starts another after 1 to 5 s. */
+  Schedule crash(int number) {
+    return onProcess("crash", number, node -> node.exit("is killed"));
+  }
+
+  /** Kills a process, and starts no other until {@link #start} or the end of the faults. */
+  Schedule kill(int number) {
+    return onMachines("stop supervising", m -> m.supervised = false, number).crash(number);
+  }
+
+  /** Starts a process on a machine that has none. */
+  Schedule start(int number) {
+    return step(
+        "start " + number,
+        world -> {
+          if (world.machine(number).process == null) {
+            world.start(world.machine(number));
+          }
+        });
+  }
+
+  /** Starts a new process at the address of a live one, which is isolated from then on. */
+  Schedule takeAddress(int number) {
+    return step("take the address of " + number, world -> world.start(world.machine(number)));
+  }
+
+  /** Begins a graceful shutdown, after which the supervisor starts another process. */
+  Schedule drain(int number) {
+    return onProcess("drain", number, Node::drain);
+  }
+
+  /** Selects the first or second protocol for the next process of a machine. */
+  Schedule install(int number, boolean second) {
+    return onMachines(second ? "install second" : "install first", m -> m.updated = second, number);
+  }
+
+  /** Makes an operator mark the process of a machine as down, through another machine. */
+  Schedule operatorDowns(int number, int through) {
+    return step(
+        "operator downs " + number + " through " + through,
+        world -> {
+          Node target = world.machine(number).process;
+          Node node = world.machine(through).process;
+          if (target != null && node != null) {
+            node.down(target.self(), false);
+          }
+        });
+  }
+
+  private Schedule onProcess(String text, int number, Consumer<Node> action) {
+    return onMachines(
+        text,
+        machine -> {
+          if (machine.process != null) {
+            action.accept(machine.process);
+          }
+        },
+        number);
+  }
+
+  private Schedule onMachines(String text, Consumer<Machine> action, int... numbers) {
+    return step(
+        text + " " + Bits.of(numbers),
+        world -> Arrays.stream(numbers).mapToObj(world::machine).forEach(action));
+  }
+
+  private Schedule step(String text, Consumer<World> action) {
+    steps.add(new Step(text, action));
+    return this;
+  }
+
+  void setUp(World world) {
+    world.hasSlowCalls = slowCalls;
+    Bits.forEach(updated, number -> world.machine(number).updated = true);
+    world.form(founders);
+  }
+
+  void runSteps(World world) {
+    for (Step step : steps) {
+      world.trace("schedule", step.text());
+      step.action().accept(world);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%s, %d machines, members by age: %s, second protocol: %s, slow calls: %s, %s%n  %s",
+        name,
+        size,
+        founders,
+        updated,
+        slowCalls,
+        tolerance,
+        steps.stream().map(Step::text).collect(Collectors.joining("; ")));
+  }
+}
