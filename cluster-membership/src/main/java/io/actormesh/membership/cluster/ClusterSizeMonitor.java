@@ -1,11 +1,10 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns when the cluster has grown too large for its {@code stable-after} setting. In a larger
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterSizeMonitor implements Consumer<MembershipView> {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterSizeMonitor.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ClusterSizeMonitor.class);
 
   private final Duration stableAfter;
   private final Duration acceptablePause;

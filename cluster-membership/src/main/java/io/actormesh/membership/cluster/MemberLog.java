@@ -2,15 +2,14 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.Locale;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs one line for each membership event. */
 final class MemberLog {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Membership.class);
 
   private MemberLog() {}
 

@@ -1,13 +1,12 @@
 package io.actormesh.membership.cluster;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs rejected peer certificates with the reason, at most once per minute for each certificate.
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefusedPeers {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RefusedPeers.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(RefusedPeers.class);
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
   /**

@@ -83,8 +83,9 @@ final class ViewTracker extends AbstractBehavior<ClusterDomainEvent> {
   }
 
   private Behavior<ClusterDomainEvent> publish(MembershipView next) {
-    MemberLog.log(view(), next);
+    MembershipView previous = view();
     published.publish(next);
+    MemberLog.log(previous, next);
     return this;
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.membership.consul;
 import static scala.jdk.javaapi.OptionConverters.toScala;
 
 import io.actormesh.membership.consul.ConsulException.Kind;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +15,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.discovery.Lookup;
 import org.apache.pekko.discovery.ServiceDiscovery;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
 import scala.concurrent.duration.FiniteDuration;
@@ -29,7 +28,7 @@ import scala.jdk.javaapi.FutureConverters;
  */
 public final class ConsulDiscovery extends ServiceDiscovery {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ConsulDiscovery.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ConsulDiscovery.class);
 
   private final ConsulClient client;
   private final Map<String, List<ConsulEntry>> lastSuccessfulResults = new ConcurrentHashMap<>();

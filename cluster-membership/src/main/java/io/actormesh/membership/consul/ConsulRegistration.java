@@ -1,6 +1,7 @@
 package io.actormesh.membership.consul;
 
 import io.actormesh.membership.consul.ConsulException.Kind;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,8 +11,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
 
 /**
@@ -22,7 +21,7 @@ import scala.concurrent.ExecutionContext;
  */
 public final class ConsulRegistration {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ConsulRegistration.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ConsulRegistration.class);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int UPDATES_PER_TTL = 3;
 

@@ -1,12 +1,15 @@
 package io.actormesh.membership.logging;
 
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /**
  * A logger that writes on a background thread. An appender can block for any length of time, for
@@ -17,6 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class NonBlockingLogger {
 
   private static final int MAX_PENDING_MESSAGES = 4_096;
+  private static final long FLUSH_TIMEOUT_MILLIS = 500;
   private static final AtomicLong DROPPED = new AtomicLong();
   private static final ThreadPoolExecutor WRITER = newWriter();
 
@@ -26,9 +30,32 @@ public final class NonBlockingLogger {
     this.delegate = delegate;
   }
 
-  /** Returns a logger with the name of the class. Its methods take SLF4J's format and arguments. */
+  /**
+   * Returns a logger with the name of the class. Its methods take SLF4J's format and arguments. The
+   * arguments are formatted later, so they must not change.
+   */
   public static NonBlockingLogger of(Class<?> type) {
     return new NonBlockingLogger(LoggerFactory.getLogger(type));
+  }
+
+  /**
+   * Waits up to 500 ms until the pending messages have been written. The writer is a daemon thread,
+   * so an exit of the JVM would lose them.
+   */
+  public static void flush() {
+    CountDownLatch written = new CountDownLatch(1);
+    WRITER.execute(written::countDown);
+    try {
+      var unused = written.await(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public void debug(String format, @Nullable Object... arguments) {
+    if (delegate.isDebugEnabled()) {
+      write(() -> delegate.debug(format, arguments));
+    }
   }
 
   public void info(String format, @Nullable Object... arguments) {
@@ -44,8 +71,10 @@ public final class NonBlockingLogger {
   }
 
   private void write(Runnable message) {
+    Map<String, String> context = MDC.getCopyOfContextMap();
     WRITER.execute(
         () -> {
+          MDC.setContextMap(context == null ? Map.of() : context);
           long dropped = DROPPED.getAndSet(0);
           if (dropped > 0) {
             delegate.warn("Dropped {} log messages while the log output was blocked", dropped);

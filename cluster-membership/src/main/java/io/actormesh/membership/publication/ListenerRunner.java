@@ -1,13 +1,12 @@
 package io.actormesh.membership.publication;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Invokes a listener sequentially with each newer value, and logs the listener's exceptions. */
 final class ListenerRunner<T> {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ListenerRunner.class);
 
   private final Consumer<T> consumer;
   private boolean delivered;

@@ -2,12 +2,11 @@ package io.actormesh.membership.registry;
 
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Encodes registry entries as bytes, which Distributed Data replicates unchanged. Replicas compare
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EntryCodec {
 
-  private static final Logger LOG = LoggerFactory.getLogger(EntryCodec.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(EntryCodec.class);
 
   private final Serialization serialization;
 

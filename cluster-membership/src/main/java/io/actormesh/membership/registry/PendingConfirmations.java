@@ -2,6 +2,7 @@ package io.actormesh.membership.registry;
 
 import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,8 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The changes to this node's entry that are waiting for confirmation by all reachable members.
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PendingConfirmations {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PendingConfirmations.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(PendingConfirmations.class);
 
   private final NodeId self;
   private final EntryAcks acks;

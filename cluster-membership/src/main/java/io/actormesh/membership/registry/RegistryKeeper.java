@@ -3,6 +3,7 @@ package io.actormesh.membership.registry;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,8 @@ import org.apache.pekko.util.ByteString;
  * Distributed Data.
  */
 final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(RegistryKeeper.class);
 
   /**
    * The interval between checks for entries of removed nodes and for a missing replica of this
@@ -143,7 +146,7 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
     } else if (message instanceof RegistryMessage.Holds holds) {
       onHolds(holds);
     } else {
-      getContext().getLog().debug("Ignoring an unknown registry message from a newer release");
+      LOG.debug("Ignoring an unknown registry message from a newer release");
     }
     return acknowledgePeers();
   }
@@ -196,12 +199,8 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
         .problem()
         .ifPresent(
             problem ->
-                getContext()
-                    .getLog()
-                    .warn(
-                        "Failed to write to the Distributed Data map {}: {}",
-                        written.map(),
-                        problem));
+                LOG.warn(
+                    "Failed to write to the Distributed Data map {}: {}", written.map(), problem));
     return this;
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.membership.tls;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +18,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.dispatch.Dispatchers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reloads certificates and keys when their files change. If the changed files are invalid, the
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReloadingCredentials {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ReloadingCredentials.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ReloadingCredentials.class);
   private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
   /** The default period before a certificate's expiry during which a warning is issued. */

@@ -3,6 +3,7 @@ package io.actormesh.membership.cluster;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
   }
 
   static LogLines of(String name) {
+    NonBlockingLogger.flush();
     Logger logger = (Logger) LoggerFactory.getLogger(name);
     LogLines lines = new LogLines(logger);
     lines.setContext(logger.getLoggerContext());
@@ -29,10 +31,12 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
   /** Returns whether any captured line contains all of the given substrings. */
   boolean hasLineContaining(String... parts) {
+    NonBlockingLogger.flush();
     return lines.stream().anyMatch(line -> Stream.of(parts).allMatch(line::contains));
   }
 
   int count() {
+    NonBlockingLogger.flush();
     return lines.size();
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
@@ -61,8 +62,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hosts plain typed actors as services. The host spawns their instances, queues incoming calls,
@@ -77,7 +76,7 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class Host implements InboundHandler, AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Host.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Host.class);
 
   private final HostEnvironment environment;
   private final Policies policies;

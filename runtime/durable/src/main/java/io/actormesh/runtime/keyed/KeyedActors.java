@@ -2,6 +2,7 @@ package io.actormesh.runtime.keyed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.Host;
@@ -93,6 +94,8 @@ public final class KeyedActors<C> {
   private record FlushEarlyCalls(int partition) implements KeyedMessage {}
 
   private record EarlyCall<C>(String key, Delivery<C> delivery) {}
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(KeyedActors.class);
 
   private static final Props PROPS =
       DispatcherSelector.sameAsParent().withMailboxFromConfig(KeyMailbox.PATH);
@@ -469,14 +472,12 @@ public final class KeyedActors<C> {
     if (requireNonNull(actor.interceptor).startFailure() != null) {
       return;
     }
-    context
-        .getLog()
-        .warn(
-            "The actor of service {} for key {} failed and can be restarted in {} ms: {}",
-            instance.service(),
-            actor.key,
-            delay.toMillis(),
-            StoreFailures.describeFully(cause));
+    LOG.warn(
+        "The actor of service {} for key {} failed and can be restarted in {} ms: {}",
+        instance.service(),
+        actor.key,
+        delay.toMillis(),
+        StoreFailures.describeFully(cause));
   }
 
   private Behavior<KeyedMessage> onIdleTick() {

@@ -1,13 +1,12 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The periodic health check of one endpoint. A new endpoint is healthy after its first success. All
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ActiveHealthCheck {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ActiveHealthCheck.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ActiveHealthCheck.class);
 
   private final String name;
   private final HealthProbe probe;

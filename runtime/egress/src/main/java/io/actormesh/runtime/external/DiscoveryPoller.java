@@ -1,6 +1,7 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.time.Timers;
@@ -12,8 +13,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks up the instances of an external service periodically or, if its source can watch them,
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiscoveryPoller implements ExternalDestination.Discovery {
 
-  private static final Logger LOG = LoggerFactory.getLogger(DiscoveryPoller.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(DiscoveryPoller.class);
 
   /** The limit for a lookup whose source fails to apply its own timeouts. */
   private static final Duration MAX_LOOKUP_TIME = Duration.ofMinutes(1);

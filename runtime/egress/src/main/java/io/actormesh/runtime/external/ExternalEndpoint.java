@@ -1,5 +1,6 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One address of an external service, with its connections and health.
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ExternalEndpoint {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ExternalEndpoint.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ExternalEndpoint.class);
   private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
   private static final int MIN_CONNECTION_LIMIT = 1024;
 

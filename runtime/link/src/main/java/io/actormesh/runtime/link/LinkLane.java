@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.CloseReason;
@@ -14,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A queue of outbound calls to one peer. A link has one lane per connection, and each caller always
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkLane implements OutboundCallOwner {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LinkLane.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(LinkLane.class);
 
   /** The number of queued calls at which a {@link BatchWindow} no longer defers the write. */
   private static final int MAX_DEFERRED_CALLS = 128;

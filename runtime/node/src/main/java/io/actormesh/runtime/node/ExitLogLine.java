@@ -1,9 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The final log line of a node, which states why the node terminated. It is written after all
@@ -11,7 +10,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ExitLogLine {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ExitLogLine.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ExitLogLine.class);
 
   private final String text;
   private final AtomicBoolean logged = new AtomicBoolean();
@@ -49,5 +48,6 @@ final class ExitLogLine {
     if (logged.compareAndSet(false, true)) {
       LOG.error("{}", text);
     }
+    NonBlockingLogger.flush();
   }
 }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.Registry;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.ServicesHealth;
 import io.actormesh.runtime.host.Host;
@@ -8,15 +9,13 @@ import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the health checks of hosted services, and suspends a service while any of its checks fails.
  */
 final class HostedHealth implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HostedHealth.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(HostedHealth.class);
 
   private final Host host;
   private final Registry registry;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.link.LinkPeer;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prevents calls from being routed to a node that advertises a service without being authorized to
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HostingAuthorization {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HostingAuthorization.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(HostingAuthorization.class);
 
   private final EndpointDirectory endpoints;
   private final Executor executor;

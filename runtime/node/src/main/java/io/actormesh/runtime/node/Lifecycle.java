@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.NodeState.Phase;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +12,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.Logging;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The graceful shutdown (drain) of a node. It is triggered by SIGTERM, by the application, or by
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Lifecycle {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Lifecycle.class);
 
   /** The shutdown reason of a regular drain. */
   private enum Reason implements CoordinatedShutdown.Reason {
@@ -86,6 +85,8 @@ final class Lifecycle {
           // Raise the log level, because Pekko aborts its connections on termination and would log
           // two warnings per connection.
           system.classicSystem().eventStream().setLogLevel(Logging.ErrorLevel());
+          // The JVM may exit as soon as the coordinated shutdown has finished.
+          NonBlockingLogger.flush();
           return CompletableFuture.completedStage(Done.getInstance());
         });
     system.getWhenTerminated().whenComplete((done, failure) -> stopParts());
@@ -178,6 +179,7 @@ final class Lifecycle {
   }
 
   private void exitAfterShutdown(RemovalExit exit) {
+    exit.onShutdownStarted();
     // The shutdown is already running, so runAll only returns its completion stage.
     CoordinatedShutdown.get(parts.system())
         .runAll(CoordinatedShutdown.clusterDowningReason())
@@ -229,6 +231,14 @@ final class Lifecycle {
   }
 
   private void stopParts() {
-    started.stop().thenAccept(terminated::complete);
+    started
+        .stop()
+        .thenAccept(
+            done -> {
+              if (!terminated.isDone()) {
+                NonBlockingLogger.flush();
+                terminated.complete(done);
+              }
+            });
   }
 }

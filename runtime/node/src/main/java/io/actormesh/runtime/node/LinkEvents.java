@@ -1,14 +1,12 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.LinkStateListener;
 import io.actormesh.runtime.telemetry.LinkMetrics;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Logs link state changes and forwards link events to the components that depend on them.
@@ -16,7 +14,7 @@ import org.slf4j.event.Level;
  */
 final class LinkEvents implements LinkStateListener {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(LinkEvents.class);
 
   private record Receivers(
       LinkDirectory links, EjectedEndpoints outliers, HostingAuthorization authorization) {}
@@ -42,8 +40,12 @@ final class LinkEvents implements LinkStateListener {
   public void onState(LinkPeer peer, LinkState previous, LinkState current, String reason) {
     // Initial connections are logged at debug level, because a node connects to every peer.
     boolean routine = previous == LinkState.CONNECTING && current == LinkState.UP;
-    LOG.atLevel(routine ? Level.DEBUG : Level.INFO)
-        .log("Link to {} is {} (was {}): {}", peer.name(), current, previous, reason);
+    String format = "Link to {} is {} (was {}): {}";
+    if (routine) {
+      LOG.debug(format, peer.name(), current, previous, reason);
+    } else {
+      LOG.info(format, peer.name(), current, previous, reason);
+    }
     metrics.onState(peer, previous, current, reason);
     Receivers targets = receivers;
     if (targets != null) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.Done;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The services that a node is configured to host. If a service is incompatible with the version
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PlannedServices {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PlannedServices.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(PlannedServices.class);
 
   private final List<Hosting<?>> planned;
   private final Registry registry;

@@ -28,6 +28,12 @@ record RemovalExit(int code) {
    */
   private static final Duration TERMINATION_TIMEOUT = Duration.ofMillis(1500);
 
+  /** The maximum time for the coordinated shutdown, whose timeouts miss a task that blocks. */
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The maximum time for the JVM's shutdown hooks, which may be waiting for a blocked logger. */
+  private static final Duration HOOKS_TIMEOUT = Duration.ofSeconds(5);
+
   /**
    * Creates an exit handler from the actor system configuration. Returns an empty value if {@code
    * exit-jvm} is disabled for {@code ClusterDowningReason}.
@@ -48,6 +54,11 @@ record RemovalExit(int code) {
         .withFallback(system);
   }
 
+  /** Halts the JVM if it is still running after 30 seconds. */
+  void onShutdownStarted() {
+    haltAfter(SHUTDOWN_TIMEOUT);
+  }
+
   /** Exits the JVM when the given stage completes or the timeout expires. */
   void exitAfter(CompletionStage<?> terminated) {
     CountDownLatch latch = new CountDownLatch(1);
@@ -60,11 +71,29 @@ record RemovalExit(int code) {
   }
 
   private void exit(CountDownLatch latch) {
+    await(latch, TERMINATION_TIMEOUT);
+    haltAfter(HOOKS_TIMEOUT);
+    Runtime.getRuntime().exit(code);
+  }
+
+  /** Uses a thread of its own, because any shared thread may be blocked. */
+  private void haltAfter(Duration timeout) {
+    Thread thread =
+        new Thread(
+            () -> {
+              await(new CountDownLatch(1), timeout);
+              Runtime.getRuntime().halt(code);
+            },
+            "actormesh-halt");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void await(CountDownLatch latch, Duration timeout) {
     try {
-      var unused = latch.await(TERMINATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = latch.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    Runtime.getRuntime().exit(code);
   }
 }

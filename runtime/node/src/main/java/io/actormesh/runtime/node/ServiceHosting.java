@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.host.Host;
@@ -13,13 +14,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Hosts services and publishes their instances in the registry. */
 final class ServiceHosting {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceHosting.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ServiceHosting.class);
 
   private final NodePlan plan;
   private final Host host;

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.EjectionCause;
 import io.actormesh.router.resilience.EjectionListener;
@@ -7,13 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs and counts the outlier ejections of a service. */
 final class ServiceOutliers implements EjectionListener {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceOutliers.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ServiceOutliers.class);
 
   private final String service;
   private final Runnable changeListener;

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import java.time.Duration;
 import org.apache.pekko.Done;
@@ -11,8 +12,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The Pekko cluster singleton actor that runs the only instance of a singleton service on this
@@ -43,7 +42,7 @@ final class SingletonActor {
 
   private record Retry() implements Command {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(SingletonActor.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(SingletonActor.class);
 
   private enum State {
     IDLE,

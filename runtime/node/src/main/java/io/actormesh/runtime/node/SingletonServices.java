@@ -6,6 +6,7 @@ import io.actormesh.membership.Subscription;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.time.Timers;
@@ -23,8 +24,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.singleton.ClusterSingletonManager;
 import org.apache.pekko.cluster.singleton.ClusterSingletonManagerSettings;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The singleton services that can run on this node. Pekko Cluster Singleton selects the node that
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SingletonServices {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SingletonServices.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(SingletonServices.class);
 
   private static final String ROLE_PREFIX = "actormesh-single-";
 
@@ -137,7 +136,7 @@ final class SingletonServices {
       closed = true;
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    LOG.info("Handing off singleton services {} to other nodes", running.keySet());
+    LOG.info("Handing off singleton services {} to other nodes", Set.copyOf(running.keySet()));
     CompletableFuture<?>[] handOffs =
         running.entrySet().stream()
             .filter(entry -> hasOtherCandidate(entry.getKey()))

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,8 +17,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The started components of a node, each with its stop action. A drain, a simulated crash and a
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartedParts {
 
-  private static final Logger LOG = LoggerFactory.getLogger(StartedParts.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(StartedParts.class);
 
   /** The shutdown phases in order, each with the timeout for stopping one component. */
   enum StopPhase {

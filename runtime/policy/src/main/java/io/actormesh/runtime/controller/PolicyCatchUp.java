@@ -1,5 +1,6 @@
 package io.actormesh.runtime.controller;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +14,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Waits until a joining node has received the mesh's policies. */
 final class PolicyCatchUp {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PolicyCatchUp.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(PolicyCatchUp.class);
 
   private final ActorSystem<?> system;
   private final CompletableFuture<Done> caughtUp = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
@@ -25,8 +26,6 @@ import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The parent actor of a service's instances. It spawns their actors from the application's factory.
@@ -52,7 +51,7 @@ final class ServiceSupervisor<C> {
   /** The current actor of an instance, with the time at which it was spawned. */
   private record Incarnation<C>(Instance<C> instance, long spawnedNanos) {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceSupervisor.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ServiceSupervisor.class);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;

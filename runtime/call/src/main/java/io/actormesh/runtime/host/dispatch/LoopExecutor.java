@@ -1,12 +1,11 @@
 package io.actormesh.runtime.host.dispatch;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a service's actors on the links' event loops, and permanently moves them to the thread pool
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LoopExecutor extends BorrowedExecutor {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoopExecutor.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(LoopExecutor.class);
 
   private static final int MAX_SLOW_RUNS = 3;
   private static final long SLOW_RUN_WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -1,13 +1,12 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostTimers;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks for expired deadlines every 5 ms while calls are in flight, which avoids a timer for each
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class DeadlineSweeper implements AutoCloseable {
 
   public static final long TICK_MILLIS = 5;
-  private static final Logger LOG = LoggerFactory.getLogger(DeadlineSweeper.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(DeadlineSweeper.class);
 
   private final Ticker ticker;
   private final LongPredicate sweep;

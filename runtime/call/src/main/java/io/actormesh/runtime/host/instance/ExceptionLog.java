@@ -1,18 +1,17 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs the exceptions of one service. Clients can provoke them at any rate, so each kind is logged
  * at most once in 10 seconds. A kind is an exception class and the line that threw it. Thread-safe.
  */
 public final class ExceptionLog {
-  private static final Logger LOG = LoggerFactory.getLogger(ExceptionLog.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(ExceptionLog.class);
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int MAX_KINDS = 64;
 

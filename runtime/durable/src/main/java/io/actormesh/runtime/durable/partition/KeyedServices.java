@@ -12,6 +12,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -45,8 +46,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The keyed services that this node hosts. Pekko Cluster Sharding is used only to assign partition
@@ -55,7 +54,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeyedServices {
 
-  private static final Logger LOG = LoggerFactory.getLogger(KeyedServices.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(KeyedServices.class);
 
   private static final String ROLE_PREFIX = "actormesh-keyed-";
 

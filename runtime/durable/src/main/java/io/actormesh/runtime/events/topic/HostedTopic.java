@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.topic;
 
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
 import io.actormesh.runtime.state.ConsumerRegistration;
@@ -17,8 +18,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A topic on a node that hosts it. It registers subscriptions, and runs the background tasks that
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HostedTopic {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HostedTopic.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(HostedTopic.class);
 
   private static final Duration DELIVERY_INTERVAL = Duration.ofMillis(250);
   private static final Duration RETENTION_INTERVAL = Duration.ofMillis(500);

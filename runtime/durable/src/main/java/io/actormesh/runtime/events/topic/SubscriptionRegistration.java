@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.membership.ServiceInstance;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Subscription;
@@ -12,8 +13,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Registers a subscription with its topic, from a node of the subscriber. The registration is
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SubscriptionRegistration {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SubscriptionRegistration.class);
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(SubscriptionRegistration.class);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
