@@ -19,6 +19,9 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class MembershipView {
 
+  /** Pekko's default number of members that monitor each node. */
+  private static final int MAX_MONITORS = 9;
+
   private final long version;
   private final NodeId self;
   private final SortedMap<NodeId, Member> members;
@@ -95,6 +98,20 @@ public final class MembershipView {
    */
   public Set<NodeId> unreachableFor(NodeId id) {
     return unreachableFor.getOrDefault(id, Set.of());
+  }
+
+  /**
+   * Returns whether this node should expect no response from a member, because this node itself or
+   * a majority of the member's monitors has marked it as unreachable. Unlike {@link
+   * Member#reachable}, this ignores a faulty node that suspects healthy ones.
+   */
+  public boolean isUnreachableFromSelf(Member member) {
+    if (member.reachable()) {
+      return false;
+    }
+    Set<NodeId> observers = unreachableFor(member.id());
+    int monitors = Math.min(members.size() - 1, MAX_MONITORS);
+    return observers.contains(self) || observers.size() * 2 > monitors;
   }
 
   /**

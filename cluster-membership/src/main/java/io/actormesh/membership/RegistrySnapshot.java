@@ -121,7 +121,10 @@ public final class RegistrySnapshot {
     return Optional.ofNullable(entries.get(node));
   }
 
-  /** Returns the members that are currently unreachable. */
+  /**
+   * Returns the members that are {@linkplain MembershipView#isUnreachableFromSelf unreachable} from
+   * this node.
+   */
   public Set<NodeId> unreachable() {
     return unreachable;
   }

@@ -20,7 +20,7 @@ final class OtherMembers {
 
   /** Returns the other members that can currently reply. */
   static Set<NodeId> responsive(MembershipView view) {
-    return others(view, OtherMembers::canReply);
+    return others(view, member -> canReply(member, view));
   }
 
   /** Returns the other members that are in {@code before} but not in {@code after}. */
@@ -32,8 +32,8 @@ final class OtherMembers {
    * Returns whether a reply can be expected from the member. An exiting member is already shutting
    * down, so waiting for it would only cause a delay.
    */
-  private static boolean canReply(Member member) {
-    return member.reachable()
+  private static boolean canReply(Member member, MembershipView view) {
+    return !view.isUnreachableFromSelf(member)
         && (member.status().isActive() || member.status() == MemberStatus.LEAVING);
   }
 

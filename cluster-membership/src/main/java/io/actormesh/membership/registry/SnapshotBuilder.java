@@ -30,7 +30,7 @@ final class SnapshotBuilder {
       table.get(member.id()).ifPresent(entry -> entries.put(entry.id(), entry));
     }
     entries.put(own.id(), own);
-    Set<NodeId> unreachable = ids(members, member -> !member.reachable());
+    Set<NodeId> unreachable = ids(members, view::isUnreachableFromSelf);
     Set<NodeId> leaving = ids(view.members(), member -> !member.status().isActive());
     return RegistrySnapshot.of(version, own.id(), entries, unreachable, leaving);
   }

@@ -1,5 +1,6 @@
 package io.actormesh.membership.registry;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.InstanceEntry;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +57,40 @@ class SnapshotBuilderTest {
     assertThat(snapshot.instances("cart").stream().filter(i -> i.nodeId().equals(OTHER)))
         .hasSize(present ? 1 : 0)
         .allMatch(i -> i.selectable() == selectable);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // members, observers, unreachable
+    "2,  1,         true",
+    "3,  3,         false",
+    "5,  5,         false",
+    "5,  4 5,       false",
+    "5,  1,         true",
+    "5,  3 4 5,     true",
+    "50, 3 4 5 6,   false",
+    "50, 3 4 5 6 7, true",
+  })
+  void memberIsUnreachableIfThisNodeOrAMajorityOfItsMonitorsSuspectsIt(
+      int members, String observers, boolean unreachable) {
+    MembershipView view = MembershipView.empty(SELF);
+    for (int port = 1; port <= members; port++) {
+      view = view.with(member(id(port), MemberStatus.UP, port != 2));
+    }
+    Set<NodeId> ids =
+        Stream.of(observers.split(" ", -1))
+            .map(port -> id(Integer.parseInt(port)))
+            .collect(toSet());
+    view = view.withUnreachable(Map.of(OTHER, ids));
+
+    RegistrySnapshot snapshot = SnapshotBuilder.of(1, LOCAL_ENTRY, EntryTable.empty(), view);
+
+    assertThat(snapshot.unreachable().contains(OTHER)).isEqualTo(unreachable);
+    assertThat(OtherMembers.responsive(view).contains(OTHER)).isEqualTo(!unreachable);
+  }
+
+  private static NodeId id(int port) {
+    return new NodeId("127.0.0.1:" + port, 1);
   }
 
   @Test
@@ -101,7 +137,10 @@ class SnapshotBuilderTest {
   }
 
   private static RegistrySnapshot snapshot(NodeEntry other, Member member) {
-    MembershipView view = MembershipView.empty(SELF).with(member);
+    MembershipView view =
+        MembershipView.empty(SELF)
+            .with(member)
+            .withUnreachable(member.reachable() ? Map.of() : Map.of(member.id(), Set.of(SELF)));
     return SnapshotBuilder.of(1, LOCAL_ENTRY, EntryTable.empty().merge(other), view);
   }
 
