@@ -12,6 +12,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.actormesh.grpc.server.LabClient.Call;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.test.RecordedSpans;
 import io.actormesh.testkit.MeshCluster;
@@ -210,6 +211,7 @@ class GrpcTwoNodesTest {
     assertHidden(String.valueOf(unary.status().getDescription()), id + "-unary");
     Call stream = client.call("Count", "to: 1 end: 'fail'", "x-request-id", id + "-stream");
     assertHidden(String.valueOf(stream.status().getDescription()), id + "-stream");
+    NonBlockingLogger.flush();
     // Equal exceptions are logged once in 10 s, so the entry may stem from an earlier test.
     assertThat(LOGGED)
         .filteredOn(event -> event.getThrowableProxy() != null)

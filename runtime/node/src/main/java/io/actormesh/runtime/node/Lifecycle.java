@@ -4,6 +4,7 @@ import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.NodeState.Phase;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -162,7 +163,7 @@ final class Lifecycle {
 
   private CompletionStage<Done> drainOnce() {
     if (wasRemoved()) {
-      parts.removalExit().ifPresent(this::exitAfterShutdown);
+      stopAfterShutdown();
     }
     Phase previous = state.drain();
     // The drain is skipped for a killed node, which simulates a crash, and for a starting node,
@@ -178,14 +179,19 @@ final class Lifecycle {
     return (wasRemoved() ? stopAfterRemoval() : drain()).exceptionally(this::onDrainFailed);
   }
 
-  private void exitAfterShutdown(RemovalExit exit) {
-    exit.onShutdownStarted();
+  /**
+   * Stops the components of a removed node and, if configured, exits the JVM. This does not depend
+   * on the termination of the actor system, which waits for Pekko's logger and so for the appender.
+   */
+  private void stopAfterShutdown() {
+    Optional<RemovalExit> removalExit = parts.removalExit();
+    removalExit.ifPresent(RemovalExit::onShutdownStarted);
     // The shutdown is already running, so runAll only returns its completion stage.
     CoordinatedShutdown.get(parts.system())
         .runAll(CoordinatedShutdown.clusterDowningReason())
         .whenComplete(
             (done, failure) -> {
-              exit.exitAfter(terminated);
+              removalExit.ifPresent(exit -> exit.exitAfter(terminated));
               stopParts();
             });
   }
