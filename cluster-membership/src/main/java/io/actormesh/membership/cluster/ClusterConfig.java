@@ -2,9 +2,11 @@ package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,9 +15,6 @@ import java.util.Map;
  * ClusterConfig.of(settings).withFallback(ConfigFactory.load())}.
  */
 public final class ClusterConfig {
-
-  /** The time after which a crashed member is removed, which can be shorter than the resolver's. */
-  static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after";
 
   private static final Duration PHASE_MARGIN = Duration.ofSeconds(5);
 
@@ -97,6 +96,7 @@ public final class ClusterConfig {
   private void configureCluster(ClusterSettings settings) {
     String cluster = "pekko.cluster.";
     put(cluster + "app-version", settings.version());
+    put(cluster + "roles", List.of(LeaseProtocol.ROLE));
     put(cluster + "seed-node-timeout", settings.seedTimeout());
     // Joiner enforces the join timeout instead, and reports which contact points it tried.
     put(cluster + "shutdown-after-unsuccessful-join-seed-nodes", "off");
@@ -135,14 +135,26 @@ public final class ClusterConfig {
         "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider");
     put(resolver + "active-strategy", splitBrain.strategy());
     Duration pause = settings.acceptablePause();
-    Duration resolverStableAfter = splitBrain.resolverStableAfter(pause);
-    put(STABLE_AFTER, splitBrain.stableAfter());
-    put(resolver + "stable-after", resolverStableAfter);
-    put(resolver + "down-all-when-unstable", splitBrain.unstableAfter(pause));
-    if (splitBrain.isCountBased()
-        && LeaseTerms.of(pause, splitBrain.stableAfter()).benefitsFromEarlyRemoval()) {
+    Duration shutdownAfter = splitBrain.shutdownAfter(pause);
+    put(LeaseTerms.STABLE_AFTER, splitBrain.stableAfter());
+    put(LeaseTerms.SHUTDOWN_AFTER, shutdownAfter);
+    if (splitBrain.isCountBased()) {
+      // The lease protocol removes nodes. The resolver, which would down both ends of a broken
+      // link,
+      // remains the downing provider because a node with another provider cannot join.
+      LeaseTerms terms =
+          new LeaseTerms(
+              pause.toMillis(),
+              splitBrain.stableAfter().toMillis(),
+              shutdownAfter.toMillis(),
+              true);
+      put(resolver + "stable-after", Duration.ofMillis(terms.backstopAfter()));
+      put(resolver + "down-all-when-unstable", "off");
       // After an early removal, an isolated node needs this long to shut itself down.
-      put("pekko.cluster.down-removal-margin", pause.plus(resolverStableAfter));
+      put("pekko.cluster.down-removal-margin", pause.plus(shutdownAfter));
+    } else {
+      put(resolver + "stable-after", shutdownAfter);
+      put(resolver + "down-all-when-unstable", splitBrain.unstableAfter(pause));
     }
     if (splitBrain.strategy().equals(SplitBrain.STATIC_QUORUM)) {
       put(resolver + "static-quorum.quorum-size", splitBrain.quorumSize());

@@ -17,14 +17,11 @@ import io.actormesh.membership.formation.DuplicateMeshDetector;
 import io.actormesh.membership.formation.Joiner;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
-import io.actormesh.membership.lease.ClusterPeers;
-import io.actormesh.membership.lease.EarlyRemoval;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.membership.registry.ReplicatedRegistry;
-import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -125,17 +122,14 @@ public final class Membership {
     Config config = system.settings().config();
     Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
     Majority majority = Majority.of(resolver);
-    Timers timers = Timers.of(system);
-    ClusterPeers peers = new ClusterPeers(system, id);
-    EarlyRemoval earlyRemoval = new EarlyRemoval(peers, timers, view::get, majority);
-    peers.startVoter(earlyRemoval);
-    CompatibilityExchange.startResponder(system, self.name(), earlyRemoval::confirm);
+    MajorityLease lease =
+        LeaseActor.start(system, id, majority, LeaseTerms.of(config), settings.clock());
+    CompatibilityExchange.startResponder(system, self.name(), lease::confirmEarlierRelease);
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.
     view.subscribe(registry::onMembersChanged);
     Duration pause =
         config.getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause");
-    Duration stableAfter = config.getDuration(ClusterConfig.STABLE_AFTER);
     Duration resolverStableAfter = resolver.getDuration("stable-after");
     ClusterSizeMonitor sizeMonitor = new ClusterSizeMonitor(resolverStableAfter, pause);
     view.subscribe(sizeMonitor);
@@ -147,29 +141,8 @@ public final class Membership {
     view.subscribe(lostConnectionLog);
     view.subscribe(meshKeeper::onChange);
     registry.subscribe(meshKeeper::onChange);
-    CrashRemoval.start(new ClusterGossip(Cluster.get(system)), timers, view, majority, stableAfter);
     DuplicateMeshDetector duplicateMeshDetector =
         DuplicateMeshDetector.start(system, view::get, settings.formation());
-    LeaseTerms terms = LeaseTerms.of(pause, stableAfter);
-    // The application's own Pekko singletons and shards have no lease, and rely on this margin.
-    long marginMillis =
-        org.apache.pekko.cluster.Cluster.get(system.classicSystem())
-            .downingProvider()
-            .downRemovalMargin()
-            .toMillis();
-    boolean promises =
-        majority.isCountBased()
-            && terms.benefitsFromEarlyRemoval()
-            && marginMillis >= pause.plus(resolverStableAfter).toMillis();
-    MajorityLease lease =
-        new MajorityLease(
-            peers,
-            timers,
-            view::get,
-            majority,
-            terms,
-            promises,
-            PauseAwareClock.of(timers)::millis);
     return new Membership(
         system,
         settings,

@@ -66,10 +66,10 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
   }
 
   /**
-   * Returns the {@code stable-after} of Pekko's resolver. It cannot change while a node runs, so
-   * the default suits a large mesh. {@link CrashRemoval} needs no such allowance.
+   * Returns how long the losing side of a partition waits before it shuts down. It cannot change
+   * while a node runs, so the default suits a large mesh.
    */
-  Duration resolverStableAfter(Duration acceptablePause) {
+  Duration shutdownAfter(Duration acceptablePause) {
     Duration required = requiredStableAfter(LARGE_MESH, acceptablePause);
     return auto && required.compareTo(stableAfter) > 0 ? required : stableAfter;
   }
@@ -81,7 +81,7 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
    * successive crashes do not shut down the cluster.
    */
   Duration unstableAfter(Duration acceptablePause) {
-    return resolverStableAfter(acceptablePause).multipliedBy(MAX_SUCCESSIVE_CRASHES);
+    return shutdownAfter(acceptablePause).multipliedBy(MAX_SUCCESSIVE_CRASHES);
   }
 
   boolean isCountBased() {

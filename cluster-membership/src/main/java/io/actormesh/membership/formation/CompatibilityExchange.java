@@ -12,9 +12,6 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -28,12 +25,6 @@ import org.jspecify.annotations.Nullable;
  * sides log the reason.
  */
 public final class CompatibilityExchange {
-
-  /** The decision whether to confirm a member. The parameters are those of its request. */
-  @FunctionalInterface
-  public interface Confirmer {
-    boolean confirm(NodeId member, long holdMillis, boolean witness);
-  }
 
   private static final String NAME = "actormesh-introductions";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -51,21 +42,34 @@ public final class CompatibilityExchange {
    * Starts the actor that replies to other nodes. Call this method once per actor system.
    *
    * @param name the name of this node
+   * @param confirmer decides whether to confirm the lease of a member of an earlier release
    */
-  public static void startResponder(ActorSystem<?> system, String name, Confirmer confirmer) {
+  public static void startResponder(
+      ActorSystem<?> system, String name, Function<NodeId, CompletionStage<Boolean>> confirmer) {
     Map<String, String> settings = CommonSettings.of(system.settings().config());
     Cluster cluster = Cluster.get(system);
     FormationDecider decider = FormationDecider.of(system);
     decider.setName(name);
     var unused =
-        system.systemActorOf(
-            responder(
-                request -> {
-                  NodeId member = request.member();
-                  String candidate = request.candidate();
-                  boolean joined = isMember(cluster);
-                  return member == null
-                      ? new Introductions.Introduced(
+        PeerActors.<Introductions.Who>serve(
+            system,
+            NAME,
+            request -> {
+              NodeId member = request.member();
+              if (member != null) {
+                var unusedReply =
+                    confirmer
+                        .apply(member)
+                        .thenApply(Introductions.Introduced::membershipConfirmation)
+                        .thenAccept(request.replyTo()::tell);
+                return;
+              }
+              String candidate = request.candidate();
+              boolean joined = isMember(cluster);
+              request
+                  .replyTo()
+                  .tell(
+                      new Introductions.Introduced(
                           settings,
                           joined,
                           joined ? name : decider.memberName(),
@@ -75,12 +79,8 @@ public final class CompatibilityExchange {
                           null,
                           joined ? decider.clusterId() : decider.remembered().id(),
                           unavailableMembers(cluster),
-                          request.padding())
-                      : Introductions.Introduced.membershipConfirmation(
-                          confirmer.confirm(member, request.holdMillis(), request.witness()));
-                }),
-            NAME,
-            DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+                          request.padding()));
+            });
   }
 
   private static List<String> members(Cluster cluster) {
@@ -104,18 +104,6 @@ public final class CompatibilityExchange {
 
   private static boolean isMember(Cluster cluster) {
     return !cluster.selfMember().status().equals(MemberStatus.removed());
-  }
-
-  private static Behavior<Introductions.Who> responder(
-      Function<Introductions.Who, Introductions.Introduced> handler) {
-    return Behaviors.receive(Introductions.Who.class)
-        .onMessage(
-            Introductions.Who.class,
-            request -> {
-              request.replyTo().tell(handler.apply(request));
-              return Behaviors.same();
-            })
-        .build();
   }
 
   /**
@@ -145,13 +133,13 @@ public final class CompatibilityExchange {
   }
 
   /**
-   * Returns whether the given node considers this node a reachable member. Any reply from a node of
-   * an older release counts as a confirmation. Fails if no reply arrives within 3 seconds.
+   * Returns whether a node of an earlier release considers this node a reachable member. A reply
+   * from the first release always counts as a confirmation. Fails if no reply arrives within 3
+   * seconds.
    */
-  public CompletionStage<Boolean> confirmsMembership(
-      Address node, NodeId self, long holdMillis, boolean witness) {
+  public CompletionStage<Boolean> confirmsMembership(Address node, NodeId self, long holdMillis) {
     return send(
-            node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, witness, null))
+            node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, false, null))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

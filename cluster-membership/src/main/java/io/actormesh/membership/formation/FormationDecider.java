@@ -3,6 +3,7 @@ package io.actormesh.membership.formation;
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
@@ -63,6 +64,7 @@ final class FormationDecider implements Extension {
   private final JoinCheck joinCheck;
   private final FormationPromise formationPromise = new FormationPromise();
   private final Config cluster;
+  private final LeaseTerms terms;
   private final SystemNameCheck systemNames;
   private volatile RememberedCluster remembered = RememberedCluster.NONE;
   private volatile String name = "";
@@ -77,6 +79,7 @@ final class FormationDecider implements Extension {
   private FormationDecider(ActorSystem<?> system) {
     this.self = Cluster.get(system).selfMember().address();
     this.cluster = system.settings().config().getConfig("pekko.cluster");
+    this.terms = LeaseTerms.of(system.settings().config());
     this.probe = new NodeProbe(system);
     this.systemNames = new SystemNameCheck(self);
     this.timers = Timers.of(system);
@@ -151,13 +154,13 @@ final class FormationDecider implements Extension {
 
   /** Initializes the formation rule. Must be called before the first evaluation. */
   void initialize(boolean formsNew, Set<String> lost) {
-    Config resolver = cluster.getConfig("split-brain-resolver");
-    Duration removalTime =
-        cluster
-            .getDuration("failure-detector.acceptable-heartbeat-pause")
-            .plus(resolver.getDuration("stable-after"))
-            .plus(SHUTDOWN_MARGIN);
-    rule = new FormationRule(Majority.of(resolver), formsNew, lost, removalTime);
+    Majority majority = Majority.of(cluster.getConfig("split-brain-resolver"));
+    // A restarted node has forgotten the leases that it confirmed, so they must have expired.
+    long stopMillis =
+        Math.max(
+            terms.acceptablePause() + terms.shutdownAfter(),
+            majority.isCountBased() ? terms.longestHold() : 0);
+    rule = new FormationRule(majority, formsNew, lost, SHUTDOWN_MARGIN.plusMillis(stopMillis));
     stableSince = nowMillis();
   }
 

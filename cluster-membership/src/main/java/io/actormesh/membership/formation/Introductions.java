@@ -22,9 +22,9 @@ final class Introductions {
    *     may form; otherwise null
    * @param member the sender's ID if the sender only requests confirmation of its membership, in
    *     which case the reply contains nothing else; otherwise null
-   * @param holdMillis the time within which the member stops its work unless it is confirmed again;
-   *     0 from an older release, which makes no such promise and never asks for a witness
-   * @param witness whether the recipient should check the member if that time elapses
+   * @param holdMillis the time within which the member stops its work unless it is confirmed again.
+   *     Only earlier releases read it
+   * @param witness whether a recipient of an earlier release should check the member after that
    * @param padding filler that makes the request larger than a network packet, or null. The reply
    *     repeats it, except from an older release
    */

@@ -1,78 +1,142 @@
 package io.actormesh.membership.lease;
 
-import java.time.Duration;
+import com.typesafe.config.Config;
 
 /**
- * The timing of a lease. The other members remove a node, and restart its work elsewhere, only
- * after the node has been unresponsive for {@code acceptable-pause} and then unreachable for {@code
- * stable-after}. The three durations of the lease must add up to less than that. The members can
- * remove a node earlier only if its {@link Promise} has expired.
+ * The timing of the lease protocol, derived from the failure detection settings. All values are in
+ * milliseconds. They determine how soon the mesh reacts, but no relation between them is needed to
+ * keep work from running twice.
  *
- * @param term how long a confirmation by a majority is valid
- * @param gracePeriod how long connectivity may be lost before the lease is lost; a node that
- *     resumes from a pause briefly sees all other nodes as unreachable
- * @param stopTimeout how long running work may take to stop after the lease is lost
+ * @param acceptablePause how long a member may be silent before it is suspected
+ * @param stableAfter how long a suspicion must last before the member is removed
+ * @param shutdownAfter how long a node without a majority waits before it downs itself
+ * @param removesEarly whether a holder whose port refuses connections may be removed as soon as its
+ *     lease expires
  */
-public record LeaseTerms(Duration term, Duration gracePeriod, Duration stopTimeout) {
+public record LeaseTerms(
+    long acceptablePause, long stableAfter, long shutdownAfter, boolean removesEarly) {
+
+  /** The interval between heartbeats per member, which keeps the message rate constant. */
+  private static final long INTERVAL_PER_MEMBER = 100;
+
+  private static final long MIN_INTERVAL = 500;
+
+  /** The time for running calls to finish if a database rejects the writes of a former owner. */
+  private static final long FENCED_FINISH_TIME = 1_000;
+
+  /** The delay of messages and timers that does not yet count as starvation. */
+  private static final long TOLERATED_LAG = 250;
+
+  /** The factor is large because a backlog keeps growing while the next heartbeat is under way. */
+  private static final long EXTENSION_PER_LAG = 8;
+
+  private static final long MAX_PAUSES_PER_EXTENSION = 24;
+  private static final long MAX_PAUSES_PER_HOLD_EXTENSION = 4;
+  private static final long REMOVALS_PER_BACKSTOP = 5;
+  private static final long MAX_DOWNING_LEAD = 2_000;
+  private static final long STOP_MARGIN_OF_EARLIER_RELEASES = 500;
 
   /**
-   * The limits that a node sets itself in case no other member confirms it again. Both count from
-   * the time at which the node requests a confirmation.
-   *
-   * @param termMillis the time after which the node starts no more work
-   * @param stopMillis the time after which the node stops its running work
+   * The key of {@code stableAfter} in the actor system's configuration. The resolver has its own
+   * value.
    */
-  record Promise(long termMillis, long stopMillis) {
+  public static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after";
 
-    /** Returns the time that the other members wait, which includes the time for stopping. */
-    long holdMillis() {
-      return stopMillis + STOP_MARGIN_MILLIS;
-    }
+  /** The key of {@code shutdownAfter} in the actor system's configuration. It is not a setting. */
+  public static final String SHUTDOWN_AFTER = "actormesh-lease.shutdown-after";
+
+  /** Reads the terms from the configuration of an actor system. */
+  public static LeaseTerms of(Config system) {
+    long pause =
+        system.getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause").toMillis();
+    long shutdownAfter = system.getDuration(SHUTDOWN_AFTER).toMillis();
+    // The application's own Pekko singletons and shards have no lease. They rely on the removal
+    // margin, which must last until a node that was removed early has shut itself down.
+    String margin = "pekko.cluster.down-removal-margin";
+    boolean removesEarly =
+        system.getString(margin).equalsIgnoreCase("off")
+            || system.getDuration(margin).toMillis() >= pause + shutdownAfter;
+    return new LeaseTerms(
+        pause, system.getDuration(STABLE_AFTER).toMillis(), shutdownAfter, removesEarly);
   }
 
-  static final Duration MAX_GRACE_PERIOD = Duration.ofSeconds(1);
-
-  private static final long MIN_PROMISE_MILLIS = 1_500;
-  private static final long STOP_MARGIN_MILLIS = 500;
-
-  /** The number of slow round trips by which a promise is extended. */
-  private static final int ROUND_TRIPS_PER_PROMISE = 4;
-
-  /** The time that an early removal must save to justify the shorter promise. */
-  private static final Duration MIN_SAVING = Duration.ofSeconds(2);
-
-  /**
-   * Derives the lease timing from the cluster's failure detection settings.
-   *
-   * @param acceptablePause how long heartbeats may be missing before a node is suspected
-   * @param stableAfter how long the other members wait before they remove an unreachable node
-   */
-  public static LeaseTerms of(Duration acceptablePause, Duration stableAfter) {
-    Duration quarter = stableAfter.dividedBy(4);
-    Duration gracePeriod = quarter.compareTo(MAX_GRACE_PERIOD) < 0 ? quarter : MAX_GRACE_PERIOD;
-    // The remaining quarter of stable-after is a margin, because the two sides detect a failure at
-    // different times.
-    return new LeaseTerms(acceptablePause, gracePeriod, stableAfter.dividedBy(2));
+  /** Returns how long Pekko's resolver must wait so that it decides only if this protocol fails. */
+  public long backstopAfter() {
+    return MAX_PAUSES_PER_EXTENSION * acceptablePause + REMOVALS_PER_BACKSTOP * removalTime();
   }
 
-  /** Returns whether a promise expires well before the regular removal of its node. */
-  public boolean benefitsFromEarlyRemoval() {
-    Duration regularRemoval = term.plus(stopTimeout.multipliedBy(2));
-    return promise(0, false).holdMillis() <= regularRemoval.minus(MIN_SAVING).toMillis();
+  /** Returns the interval between the heartbeats that a node sends to each member. */
+  long interval(int members) {
+    return Math.min(acceptablePause / 2, Math.max(MIN_INTERVAL, members * INTERVAL_PER_MEMBER));
   }
 
   /**
-   * Returns the promise for a request. Slow responses lengthen it, so that an overloaded mesh fails
-   * over later instead of stopping its work.
-   *
-   * @param roundTripMillis the longest recent time until a confirmation arrived
-   * @param fenced whether a database rejects the writes of work that outlasts the promise.
-   *     Otherwise, running work gets as much time as after the loss of a majority
+   * Returns the age from which a confirmation is late. A heartbeat is confirmed by the peer's next
+   * heartbeat, which is the latest one for another interval.
    */
-  Promise promise(long roundTripMillis, boolean fenced) {
-    long base = Math.max(MIN_PROMISE_MILLIS, term.toMillis() * 3 / 10);
-    long promised = Math.min(term.toMillis(), base + ROUND_TRIPS_PER_PROMISE * roundTripMillis);
-    Duration toStop = fenced ? MAX_GRACE_PERIOD : MAX_GRACE_PERIOD.plus(stopTimeout);
-    return new Promise(promised, promised + toStop.toMillis());
+  long lateAfter(int members) {
+    return 2 * interval(members) + acceptablePause / 5;
+  }
+
+  /** Returns the age of the latest confirmation from which a link is broken. */
+  long brokenAfter(int members) {
+    return 2 * interval(members) + removalTime();
+  }
+
+  /** Returns the usual time from a failure until the removal of the node. */
+  long removalTime() {
+    return acceptablePause + stableAfter;
+  }
+
+  /** Returns the hold time that a node requests in a responsive mesh. */
+  long hold(int members, boolean fenced) {
+    long untilStop =
+        fenced
+            ? lateAfter(members) + FENCED_FINISH_TIME
+            : Math.max(acceptablePause, lateAfter(members) + finishTime());
+    return untilStop * 6 / 5;
+  }
+
+  /** Returns the part of a hold time in which actors may run. The rest is for stopping them. */
+  static long untilStop(long hold) {
+    return hold * 5 / 6;
+  }
+
+  /** Returns the part of a hold time in which calls may start. */
+  long untilLastCall(long hold, int members) {
+    long untilStop = untilStop(hold);
+    return Math.min(untilStop, Math.max(lateAfter(members), untilStop - finishTime()));
+  }
+
+  private long finishTime() {
+    return stableAfter / 4;
+  }
+
+  /**
+   * Returns the longest hold time that a node grants. A node that restarts has forgotten its
+   * confirmations, so it must wait this long before it forms a new mesh without a silent member.
+   */
+  public long longestHold() {
+    return removalTime() + MAX_PAUSES_PER_HOLD_EXTENSION * acceptablePause;
+  }
+
+  /** Returns the time within which a node of an earlier release stops after a confirmation. */
+  long holdOfEarlierReleases() {
+    return acceptablePause + stableAfter * 3 / 4 + STOP_MARGIN_OF_EARLIER_RELEASES;
+  }
+
+  /** Returns the time by which leases and timeouts grow if messages or timers are this late. */
+  long extension(long lag) {
+    long longest = MAX_PAUSES_PER_EXTENSION * acceptablePause;
+    return Math.min(
+        longest, EXTENSION_PER_LAG * Math.max(0, Math.min(longest, lag - TOLERATED_LAG)));
+  }
+
+  /**
+   * Returns how long before the end of its lease a revoked member is downed. Pekko needs about this
+   * long to remove the member and to reassign its work, which then waits for the lease to end.
+   */
+  long downingLead() {
+    return Math.min(MAX_DOWNING_LEAD, acceptablePause * 2 / 5);
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.membership.logging;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -43,10 +44,15 @@ public final class NonBlockingLogger {
    * so an exit of the JVM would lose them.
    */
   public static void flush() {
+    flush(Duration.ofMillis(FLUSH_TIMEOUT_MILLIS));
+  }
+
+  /** Waits until the pending messages have been written, or the timeout has elapsed. */
+  public static void flush(Duration timeout) {
     CountDownLatch written = new CountDownLatch(1);
     WRITER.execute(written::countDown);
     try {
-      var unused = written.await(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+      var unused = written.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.lease.LeaseTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +31,8 @@ class ClusterConfigTest {
         .isFalse();
     assertThat(config.getString("pekko.cluster.downing-provider-class"))
         .endsWith("SplitBrainResolverProvider");
-    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after"))
-        .hasSeconds(10);
+    assertThat(LeaseTerms.of(config)).isEqualTo(new LeaseTerms(5_000, 7_000, 10_000, true));
+    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after")).hasMinutes(3);
     assertThat(config.getDuration("pekko.cluster.down-removal-margin")).hasSeconds(15);
     assertThat(config.getString("pekko.cluster.app-version")).isEqualTo("1.4.2");
     assertThat(config.getBoolean("pekko.coordinated-shutdown.exit-jvm")).isTrue();
@@ -45,10 +46,25 @@ class ClusterConfigTest {
     Config explicit =
         config("cluster { split-brain.stable-after = 7s, failure-detector.acceptable-pause = 1s }");
 
-    assertThat(explicit.getDuration("pekko.cluster.split-brain-resolver.stable-after"))
-        .hasSeconds(7);
+    assertThat(LeaseTerms.of(explicit)).isEqualTo(new LeaseTerms(1_000, 7_000, 7_000, true));
     assertThat(explicit.getDuration("pekko.cluster.failure-detector.heartbeat-interval"))
         .hasMillis(500);
+  }
+
+  @Test
+  void resolverDecidesWithStrategiesThatDoNotCountMembers() {
+    Config config = config("cluster.split-brain { strategy = keep-oldest, stable-after = 8s }");
+
+    Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
+    assertThat(resolver.getDuration("stable-after")).hasSeconds(8);
+    assertThat(resolver.getDuration("down-all-when-unstable")).hasSeconds(32);
+  }
+
+  @Test
+  void shortRemovalMarginRulesOutEarlyRemovals() {
+    Config margin = ConfigFactory.parseString("pekko.cluster.down-removal-margin = 5s");
+
+    assertThat(LeaseTerms.of(margin.withFallback(config(""))).removesEarly()).isFalse();
   }
 
   @Test
@@ -99,7 +115,7 @@ class ClusterConfigTest {
   }
 
   private static Duration stableAfter(Config config) {
-    return config.getDuration(ClusterConfig.STABLE_AFTER);
+    return config.getDuration(LeaseTerms.STABLE_AFTER);
   }
 
   @Test

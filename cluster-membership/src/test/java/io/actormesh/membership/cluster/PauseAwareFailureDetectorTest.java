@@ -21,11 +21,9 @@ class PauseAwareFailureDetectorTest {
           .getConfig("pekko.cluster.failure-detector");
 
   private long nowMillis = 1_000_000;
-  private double slowdown = 1;
-  private boolean refused;
+  private long extensionMillis;
   private final PauseAwareFailureDetector detector =
-      new PauseAwareFailureDetector(
-          CONFIG, null, () -> nowMillis, () -> slowdown, address -> refused);
+      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis, () -> extensionMillis);
 
   @BeforeEach
   void receiveRegularHeartbeats() {
@@ -64,58 +62,26 @@ class PauseAwareFailureDetectorTest {
   }
 
   @Test
-  void starvationLengthensTheAcceptablePauseUpToALimit() {
-    slowdown = 1_000;
-    assertThat(staysAvailableFor(Duration.ofSeconds(179))).isTrue();
+  void starvationLengthensTheAcceptablePause() {
+    extensionMillis = 20_000;
+    assertThat(staysAvailableFor(Duration.ofSeconds(21))).isTrue();
     assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
   }
 
   @Test
   void detectionResumesWhenTheStarvationEnds() {
-    slowdown = 1_000;
+    extensionMillis = 60_000;
     assertThat(staysAvailableFor(Duration.ofSeconds(20))).isTrue();
-    slowdown = 1;
+    extensionMillis = 0;
     assertThat(detector.isAvailable()).isFalse();
   }
 
   @Test
-  void starvationDoesNotDelayTheDetectionOfADeadProcess() {
-    slowdown = 1_000;
-    refused = true;
-    assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
-  }
-
-  @Test
-  void busyMachineDoesNotDelayDetection() {
-    slowdown = 8;
-    assertThat(staysAvailableFor(Duration.ofMillis(3_200))).isFalse();
-  }
-
-  @Test
-  void starvationWithdrawsARecentSuspicionButNotAnOldOne() {
+  void starvationThatIsMeasuredLateWithdrawsASuspicion() {
     assertThat(staysAvailableFor(Duration.ofSeconds(4))).isFalse();
-    slowdown = 16;
+    extensionMillis = 10_000;
     assertThat(staysAvailableFor(Duration.ofSeconds(8))).isTrue();
-    assertThat(staysAvailableFor(Duration.ofSeconds(2))).isFalse();
-
-    for (int poll = 0; poll < 50; poll++) {
-      assertThat(staysAvailableFor(Duration.ofMillis(POLL_INTERVAL_MILLIS))).isFalse();
-    }
-    slowdown = 60;
-    assertThat(detector.isAvailable()).isFalse();
-    detector.heartbeat();
-    assertThat(detector.isAvailable()).isTrue();
-  }
-
-  @Test
-  void suspicionFromALullIsWithdrawnAfterALongSilence() {
-    slowdown = 60;
-    assertThat(staysAvailableFor(Duration.ofSeconds(30))).isTrue();
-    slowdown = 1;
-    assertThat(staysAvailableFor(Duration.ofSeconds(1))).isFalse();
-
-    slowdown = 60;
-    assertThat(staysAvailableFor(Duration.ofSeconds(30))).isTrue();
+    assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
   }
 
   private boolean staysAvailableFor(Duration silence) {

@@ -1,9 +1,10 @@
 package io.actormesh.membership.quorum;
 
-import static io.actormesh.membership.quorum.Members.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,52 +17,38 @@ class MajorityTest {
             "active-strategy = " + strategy + ", static-quorum.quorum-size = " + quorum));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "100, true",
-    "100 200 300, true",
-    "100 200 -300, true",
-    "100 -200 -300, false",
-    "100 200 -300 -400 -500, false",
-    "100 200 300 -400 -500, true",
-    // In an even split, the side with the numerically lowest address survives.
-    "99 -100, true",
-    "100 -99, false",
-    "400 99 -200 -300, true",
-    // This node counts itself as reachable even if other nodes have marked it unreachable.
-    "-100 200 -300, true",
-    // Joining members are not counted.
-    "100 -200j -300j, true",
-  })
-  void keepMajorityRequiresMoreThanHalfOrLowestAddressInTie(String members, boolean expected) {
-    assertThat(majority("keep-majority", 0).hasMajority(view(members))).isEqualTo(expected);
+  private static List<String> side(String addresses) {
+    return Arrays.stream(addresses.split(" ", -1)).filter(address -> !address.isEmpty()).toList();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "100 200 300 -400, true",
-    // On the other side of the partition, joining members may already be up and leaving members may
-    // already be removed.
-    "100 200 -300 -400j, true",
-    "200 300 -100 -400j, false",
-    "100 200l -300 -400, false",
-    "100l 200 300 -400l, true",
+    "a:100, '', true",
+    "a:100 a:200, a:300, true",
+    "a:100, a:200 a:300, false",
+    // In an even split, the side with the lowest host, and then the lowest port number, survives.
+    "a:99, a:100, true",
+    "a:100, a:99, false",
+    "a:400 a:99, a:200 a:300, true",
+    "10.0.0.10:200, 10.0.0.9:100, true",
+    "[::2]:100, [::1]:200, false",
   })
-  void majorityIsCertainIfNoPendingMembershipChangeCanOverturnIt(String members, boolean certain) {
-    assertThat(majority("keep-majority", 0).hasCertainMajority(view(members), address -> true))
-        .isEqualTo(certain);
+  void keepMajorityRequiresMoreThanHalfOrLowestAddressInTie(
+      String local, String remote, boolean expected) {
+    assertThat(majority("keep-majority", 0).survives(side(local), side(remote)))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @CsvSource({"100 200 -300, true", "100 -200 -300, false"})
-  void staticQuorumRequiresQuorumSize(String members, boolean expected) {
-    assertThat(majority("static-quorum", 2).hasMajority(view(members))).isEqualTo(expected);
+  @CsvSource({"a:100 a:200, a:300, true", "a:100, a:200 a:300, false", "a:100, '', true"})
+  void staticQuorumRequiresQuorumSize(String local, String remote, boolean expected) {
+    assertThat(majority("static-quorum", 2).survives(side(local), side(remote)))
+        .isEqualTo(expected);
   }
 
   @Test
   void otherStrategiesAreNotCountBased() {
     assertThat(majority("keep-majority", 0).isCountBased()).isTrue();
     assertThat(majority("keep-oldest", 0).isCountBased()).isFalse();
-    assertThat(majority("keep-oldest", 0).hasMajority(view("100 -200 -300"))).isTrue();
   }
 }

@@ -77,7 +77,7 @@ final class ClusterDaemon {
     if (message == Signal.QUARANTINED) {
       if (state().members.get(from.index) && status() != Status.DOWN) {
         world.trace(node, "is quarantined by " + from);
-        down(node, false);
+        down(node);
       }
     } else if (hasRemoved(from)) {
       world.network.sendControl(node, from, Signal.QUARANTINED);
@@ -92,31 +92,33 @@ final class ClusterDaemon {
     return true;
   }
 
-  void down(Node member, boolean terminated) {
-    if (!isRunning() || !state().members.get(member.index)) {
-      return;
-    }
-    GossipState next = state();
-    GossipState.Entry own = next.entry(node.index);
-    if (terminated && member != node && !own.terminated().get(member.index)) {
-      BitSet added = Bits.of(member.index);
-      next =
-          next.withObservations(
-              node.index,
-              Bits.union(own.unreachable(), added),
-              Bits.union(own.terminated(), added));
-    }
-    if (next.status(member.index) != Status.DOWN) {
-      next = move(next, member.index, Status.DOWN);
-    }
-    if (next != state()) {
-      gossiper.update(next);
+  void down(Node member) {
+    if (isMember(member) && state().status(member.index) != Status.DOWN) {
+      gossiper.update(move(state(), member.index, Status.DOWN));
       if (member == node) {
         gossiper.spread();
       } else {
         gossiper.sendTo(member);
       }
     }
+  }
+
+  /** Marks another member as unreachable for good. */
+  void terminate(Node member) {
+    if (isMember(member) && !state().entry(node.index).terminated().get(member.index)) {
+      GossipState.Entry own = state().entry(node.index);
+      BitSet added = Bits.of(member.index);
+      gossiper.update(
+          state()
+              .withObservations(
+                  node.index,
+                  Bits.union(own.unreachable(), added),
+                  Bits.union(own.terminated(), added)));
+    }
+  }
+
+  private boolean isMember(Node member) {
+    return isRunning() && state().members.get(member.index);
   }
 
   void leave() {

@@ -155,7 +155,7 @@ final class EarlierRelease implements Protocol {
       if (unpausedMillis - since >= STABLE_AFTER_MILLIS
           && host.isLeader()
           && wins(counted, present)) {
-        host.down(id, false);
+        host.down(id);
       }
     }
   }

@@ -39,13 +39,11 @@ interface Host {
   /** Reports within about a second whether the member's port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> onRefused);
 
-  /**
-   * Marks a member as down, which may be this node.
-   *
-   * @param terminated whether to also mark it as unreachable for good, so that the leader can
-   *     remove it without waiting for the failure detector
-   */
-  void down(NodeId member, boolean terminated);
+  /** Marks a member as down, which may be this node. */
+  void down(NodeId member);
+
+  /** Marks another member as unreachable for good. */
+  void terminate(NodeId member);
 
   /**
    * Stops all work, and starts none until {@link #resumeWork}. Stopping takes up to 20 ms longer

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Invariants {
 
   /** The time that a process has after a pause to stop work that has moved to another node. */
-  private static final long RESUME_GRACE_MILLIS = 1_000;
+  private static final long RESUME_GRACE_MILLIS = 1_200;
 
   private static final long SAMPLE_MILLIS = 100;
 

@@ -90,7 +90,8 @@ final class Joiner {
       if (i != joiner.index && world.node(i).machine == joiner.machine) {
         // Pekko concludes that the earlier process at this address has ended.
         if (state.status(i) != Status.DOWN) {
-          cluster.down(world.node(i), true);
+          cluster.terminate(world.node(i));
+          cluster.down(world.node(i));
         }
         return;
       }

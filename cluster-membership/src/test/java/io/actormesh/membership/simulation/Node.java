@@ -194,8 +194,13 @@ final class Node implements Host {
   }
 
   @Override
-  public void down(NodeId member, boolean terminated) {
-    scheduler.after(0, () -> cluster.down(world.node(member), terminated));
+  public void down(NodeId member) {
+    scheduler.after(0, () -> cluster.down(world.node(member)));
+  }
+
+  @Override
+  public void terminate(NodeId member) {
+    scheduler.after(0, () -> cluster.terminate(world.node(member)));
   }
 
   @Override

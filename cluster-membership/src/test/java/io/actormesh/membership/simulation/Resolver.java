@@ -149,9 +149,9 @@ final class Resolver {
     world.trace(node, "resolver decides: " + reason);
     boolean includesSelf = victims.get(node.index);
     victims.clear(node.index);
-    Bits.forEach(victims, i -> node.cluster.down(world.node(i), false));
+    Bits.forEach(victims, i -> node.cluster.down(world.node(i)));
     if (includesSelf) {
-      node.cluster.down(node, false);
+      node.cluster.down(node);
     }
     unstable = false;
     stableSince = node.scheduler.nowMillis();

@@ -142,7 +142,7 @@ enum Scenario {
       case ROLLING -> each(s, all, number -> update(s, number));
       case ROLLING_YOUNGEST_FIRST -> each(s, all, number -> update(s, size + 1 - number));
       case QUOTA -> s.mayEnd(last).starve(random.nextLong(2_000, 10_001), last).waitSeconds(75);
-      case QUOTA_ALL -> s.starve(random.nextLong(2_000, 10_001), all).waitSeconds(60);
+      case QUOTA_ALL -> s.starve(random.nextLong(2_000, 7_001), all).waitSeconds(60);
       case SATURATED -> s.mayEnd(1).saturate(all).isolate(1).waitSeconds(40);
       case BLOCKED_LOG -> s.mayEnd(1).blockLog(1, true).isolate(1).waitSeconds(30);
       case ADDRESS_TAKEOVER -> s.mayEnd(1).slowCalls().takeAddress(1).waitSeconds(30);

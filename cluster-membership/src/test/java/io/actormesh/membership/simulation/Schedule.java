@@ -202,7 +202,23 @@ final class Schedule {
 
   /** Starts a new process at the address of a live one, which is isolated from then on. */
   Schedule takeAddress(int number) {
-    return step("take the address of " + number, world -> world.start(world.machine(number)));
+    return step(
+        "take the address of " + number,
+        world -> {
+          Node owner = world.machine(number).process;
+          if (owner == null || isOutvoted(owner)) {
+            world.start(world.machine(number));
+          }
+        });
+  }
+
+  /**
+   * Returns whether a process needs others for a majority. No protocol can stop one that does not,
+   * so whoever removes it must be sure that it has ended.
+   */
+  private static boolean isOutvoted(Node node) {
+    GossipState state = node.cluster.state();
+    return state.members.stream().filter(i -> state.status(i) == GossipState.Status.UP).count() > 2;
   }
 
   /** Begins a graceful shutdown, after which the supervisor starts another process. */
@@ -222,8 +238,8 @@ final class Schedule {
         world -> {
           Node target = world.machine(number).process;
           Node node = world.machine(through).process;
-          if (target != null && node != null) {
-            node.down(target.self(), false);
+          if (target != null && node != null && isOutvoted(target)) {
+            node.down(target.self());
           }
         });
   }

@@ -108,8 +108,10 @@ final class Scheduler implements Timers {
     return paused;
   }
 
+  /** Returns whether the process has had less than the given time for its timers since a pause. */
   boolean wasPausedWithin(long millis) {
-    return paused || world.nowMillis() - resumedAtMillis < millis;
+    long timerLag = 2 * node.machine.maxTimerLagMillis(world.nowMillis());
+    return paused || world.nowMillis() - resumedAtMillis < millis + timerLag;
   }
 
   /** Returns whether the process handles a message as soon as it arrives. */

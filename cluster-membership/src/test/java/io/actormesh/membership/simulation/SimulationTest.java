@@ -7,7 +7,6 @@ import io.actormesh.membership.simulation.Outcome.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,89 +59,67 @@ class SimulationTest {
     assertThat(updated).hasSize(SIZE).doesNotHaveDuplicates();
   }
 
-  @Nested
-  class ProductionClasses extends KnownBehavior {
-    ProductionClasses() {
-      super(CurrentProtocol::new);
-    }
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "IDLE",
+        "SPLIT",
+        "SPLIT_OLDEST",
+        "SPLIT_LONG",
+        "SPLIT_THREE_WAYS",
+        "FLAP",
+        "FIREWALL",
+        "SHORT_PAUSE",
+        "LONG_PAUSE",
+        "CLOCK_JUMPS",
+        "KILL",
+        "KILL_AND_RESTART",
+        "KILL_TWO",
+        "KILL_ALL",
+        "DRAIN_ALL",
+        "ROLLING",
+        "QUOTA"
+      })
+  void survivesCleanFaults(Scenario scenario) {
+    run(scenario).forEach(Outcome::assertNoViolation);
   }
 
-  @Nested
-  class ModelOfTheEarlierRelease extends KnownBehavior {
-    ModelOfTheEarlierRelease() {
-      super(EarlierRelease::new);
-    }
+  @Test
+  void replacesACrashedNodeWithinFifteenSeconds() {
+    assertThat(run(Scenario.KILL))
+        .allSatisfy(outcome -> assertThat(outcome.failoverMillis()).isBetween(1L, 15_000L));
   }
 
-  abstract static class KnownBehavior {
-    private final Protocol.Factory protocol;
+  @ParameterizedTest
+  @CsvSource({
+    "BAD_NODE, HEALTHY_NODE_ENDED",
+    "BAD_JOINER, HEALTHY_NODE_ENDED",
+    "ONE_WAY_FROM_OLDEST, HEALTHY_NODE_ENDED",
+    "PARTIAL_THEN_CRASH, HEALTHY_NODE_ENDED",
+    "OUTAGES, HEALTHY_WORK_STOPPED",
+    "QUOTA_ALL, HEALTHY_WORK_STOPPED",
+    "STAGED_SPLIT, OVERLAP",
+    "ADDRESS_TAKEOVER, OVERLAP",
+    "BLOCKED_LOG, OVERLAP",
+    "SUSPEND, STALE_CALL",
+    "STALE_SUSPICIONS, SECOND_MESH",
+    "STALE_SUSPICIONS, NO_RECOVERY"
+  })
+  void violatesAnInvariant(Scenario scenario, Violation violation) {
+    assertThat(run(scenario))
+        .anySatisfy(outcome -> assertThat(outcome.violations()).containsKey(violation));
+  }
 
-    KnownBehavior(Protocol.Factory protocol) {
-      this.protocol = protocol;
-    }
+  @ParameterizedTest
+  @EnumSource(names = {"BLACK_HOLE", "SATURATED"})
+  void leavesWorkUnavailableUntilTheFaultEnds(Scenario scenario) {
+    assertThat(run(scenario))
+        .allSatisfy(outcome -> assertThat(outcome.longestOutageMillis()).isGreaterThan(35_000));
+  }
 
-    @ParameterizedTest
-    @EnumSource(
-        names = {
-          "IDLE",
-          "SPLIT",
-          "SPLIT_OLDEST",
-          "SPLIT_LONG",
-          "SPLIT_THREE_WAYS",
-          "FLAP",
-          "FIREWALL",
-          "SHORT_PAUSE",
-          "LONG_PAUSE",
-          "CLOCK_JUMPS",
-          "KILL",
-          "KILL_AND_RESTART",
-          "KILL_TWO",
-          "KILL_ALL",
-          "DRAIN_ALL",
-          "ROLLING",
-          "QUOTA"
-        })
-    void survivesCleanFaults(Scenario scenario) {
-      run(scenario).forEach(Outcome::assertNoViolation);
-    }
-
-    @Test
-    void replacesACrashedNodeWithinFifteenSeconds() {
-      assertThat(run(Scenario.KILL))
-          .allSatisfy(outcome -> assertThat(outcome.failoverMillis()).isBetween(1L, 15_000L));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-      "BAD_NODE, HEALTHY_NODE_ENDED",
-      "BAD_JOINER, HEALTHY_NODE_ENDED",
-      "ONE_WAY_FROM_OLDEST, HEALTHY_NODE_ENDED",
-      "PARTIAL_THEN_CRASH, HEALTHY_NODE_ENDED",
-      "OUTAGES, HEALTHY_WORK_STOPPED",
-      "QUOTA_ALL, HEALTHY_WORK_STOPPED",
-      "STAGED_SPLIT, OVERLAP",
-      "ADDRESS_TAKEOVER, OVERLAP",
-      "BLOCKED_LOG, OVERLAP",
-      "SUSPEND, STALE_CALL",
-      "STALE_SUSPICIONS, SECOND_MESH",
-      "STALE_SUSPICIONS, NO_RECOVERY"
-    })
-    void violatesAnInvariant(Scenario scenario, Violation violation) {
-      assertThat(run(scenario))
-          .anySatisfy(outcome -> assertThat(outcome.violations()).containsKey(violation));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"BLACK_HOLE", "SATURATED"})
-    void leavesWorkUnavailableUntilTheFaultEnds(Scenario scenario) {
-      assertThat(run(scenario))
-          .allSatisfy(outcome -> assertThat(outcome.longestOutageMillis()).isGreaterThan(35_000));
-    }
-
-    private List<Outcome> run(Scenario scenario) {
-      return Arrays.stream(Simulation.seeds(SEEDS))
-          .mapToObj(seed -> Simulation.run(scenario.schedule(seed, SIZE), protocol))
-          .toList();
-    }
+  private static List<Outcome> run(Scenario scenario) {
+    return Arrays.stream(Simulation.seeds(SEEDS))
+        .mapToObj(seed -> Simulation.run(scenario.schedule(seed, SIZE), EarlierRelease::new))
+        .toList();
   }
 }

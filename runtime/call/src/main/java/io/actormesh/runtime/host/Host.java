@@ -201,7 +201,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   /**
    * Starts hosting a singleton service like {@link #host(ServiceContract, Supplier)}, but with one
    * instance that starts calls only while this node holds the lease. Without the lease, calls are
-   * rejected so that their callers can retry them on another node.
+   * rejected so that their callers can retry them on another node, and no actor is started.
    *
    * @param leaseCheck returns whether this node holds the lease; called on the instance's thread
    *     before each call, so it must be fast
@@ -357,6 +357,14 @@ public final class Host implements InboundHandler, AutoCloseable {
             .map(served -> spawner.withdraw(served, timeout).toCompletableFuture())
             .toArray(CompletableFuture[]::new);
     return CompletableFuture.allOf(withdrawals);
+  }
+
+  /**
+   * Returns whether a service is hosted, which it is from before its first actor starts until its
+   * last actor has terminated. This method takes no lock.
+   */
+  public boolean isHosted(String service) {
+    return services.containsKey(service);
   }
 
   /** Returns the status of every hosted service, sorted by service name. */

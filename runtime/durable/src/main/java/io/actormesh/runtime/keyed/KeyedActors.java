@@ -78,6 +78,11 @@ public final class KeyedActors<C> {
   /** A request to release a suspension that was created by {@link Suspend}. */
   record Resume(String key) implements KeyedMessage {}
 
+  /** A request to stop all entities without waiting for their calls. */
+  enum StopAll implements KeyedMessage {
+    NOW
+  }
+
   private enum Tick implements KeyedMessage {
     CHECK_IDLE,
     CHECK_PENDING_STOPS,
@@ -189,6 +194,7 @@ public final class KeyedActors<C> {
         .onMessageEquals(RunToken.RUN, this::onToken)
         .onMessage(StopUnused.class, this::onStopUnused)
         .onMessage(Release.class, this::onRelease)
+        .onMessageEquals(StopAll.NOW, this::onStopAll)
         .onMessage(Suspend.class, this::onSuspend)
         .onMessage(Resume.class, this::onResume)
         .onMessage(Passivate.class, this::onPassivate)
@@ -367,6 +373,10 @@ public final class KeyedActors<C> {
   }
 
   private void start(KeyActor<C> actor, long now) {
+    if (!ownership.tryAddEntity()) {
+      actor.removeCalls().forEach(this::failWithoutLease);
+      return;
+    }
     if (byRef.size() >= settings.maxActors()) {
       idleActors.evictOne(now);
     }
@@ -395,6 +405,14 @@ public final class KeyedActors<C> {
     byPartition.add(actor);
   }
 
+  private void failWithoutLease(Delivery<C> delivery) {
+    if (delivery.started()) {
+      delivery.fail(RefusalMessages.stopped());
+    } else {
+      reject(delivery.call(), RefusalMessages.leaseNotHeld(instance.service()));
+    }
+  }
+
   private void stop(KeyActor<C> actor) {
     if (actor.actor != null && !actor.stopping) {
       actor.stopping = true;
@@ -407,6 +425,7 @@ public final class KeyedActors<C> {
     if (actor == null) {
       return Behaviors.same();
     }
+    ownership.onEntityTerminated();
     instance.setActorCount(byRef.size());
     long now = instance.nowNanos();
     boolean stopRequested = actor.stopping;
@@ -495,6 +514,19 @@ public final class KeyedActors<C> {
     long deadlineNanos = instance.nowNanos() + command.timeout().toNanos();
     byPartition.stopAll(command.partition(), deadlineNanos, command.released());
     return pollPendingStops();
+  }
+
+  private Behavior<KeyedMessage> onStopAll() {
+    long running = byRef.values().stream().filter(actor -> !actor.stopping).count();
+    byRef.values().forEach(this::stop);
+    if (running > 0) {
+      LOG.warn(
+          "Stopping {} entities of service {}: this node has lost its majority lease, so other"
+              + " nodes may take over its partitions",
+          running,
+          instance.service());
+    }
+    return Behaviors.same();
   }
 
   private Behavior<KeyedMessage> pollPendingStops() {

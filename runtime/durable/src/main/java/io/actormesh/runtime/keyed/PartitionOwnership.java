@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -30,6 +31,10 @@ public final class PartitionOwnership {
   private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
   private volatile @Nullable ActorRef<KeyedMessage> parent;
+  private volatile boolean entitiesStopped;
+
+  /** The number of entities that have not terminated. */
+  private final AtomicInteger entities = new AtomicInteger();
 
   /**
    * Creates an instance that holds no partitions.
@@ -61,7 +66,7 @@ public final class PartitionOwnership {
   }
 
   public boolean holdsLease() {
-    return leaseCheck.getAsBoolean();
+    return !entitiesStopped && leaseCheck.getAsBoolean();
   }
 
   boolean holds(int partition) {
@@ -143,20 +148,49 @@ public final class PartitionOwnership {
     if (released == null) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    stop(new KeyedActors.Release(partition, timeout, released));
+    send(new KeyedActors.Release(partition, timeout, released), released);
     return released;
   }
 
   /**
-   * Stops all entities within the timeout. Called when this node has lost its lease, because other
-   * nodes may start the same entities once the timeout has elapsed. The partitions remain assigned
-   * to this node.
+   * Stops all entities without waiting for their calls, including those of partitions that are
+   * being released. No entity starts until {@link #resumeEntities}. The partitions remain assigned
+   * to this node. This method does not block.
    */
-  public void stopAllEntities(Duration timeout) {
-    held.keySet()
-        .forEach(
-            partition ->
-                stop(new KeyedActors.Release(partition, timeout, new CompletableFuture<>())));
+  public void stopAllEntities() {
+    entitiesStopped = true;
+    ActorRef<KeyedMessage> current = parent;
+    if (current != null) {
+      current.tell(KeyedActors.StopAll.NOW);
+    }
+  }
+
+  /** Lets entities start again after {@link #stopAllEntities}. */
+  public void resumeEntities() {
+    entitiesStopped = false;
+  }
+
+  /** Returns whether any entity has not terminated yet. This method takes no lock. */
+  public boolean hasEntities() {
+    return entities.get() > 0;
+  }
+
+  /** Counts an entity that is about to start, or returns false if none may start. */
+  boolean tryAddEntity() {
+    if (entitiesStopped) {
+      return false;
+    }
+    entities.incrementAndGet();
+    // The second check ensures that a thread which has stopped the entities sees this one.
+    if (entitiesStopped) {
+      entities.decrementAndGet();
+      return false;
+    }
+    return true;
+  }
+
+  void onEntityTerminated() {
+    entities.decrementAndGet();
   }
 
   /** Returns whether this node currently serves the given key. */
@@ -177,10 +211,6 @@ public final class PartitionOwnership {
         .whenComplete((result, failure) -> send(new KeyedActors.Resume(key), stopped));
   }
 
-  private void stop(KeyedActors.Release command) {
-    send(command, command.released());
-  }
-
   private void send(KeyedMessage command, CompletableFuture<Done> done) {
     ActorRef<KeyedMessage> current = parent;
     if (current == null) {
@@ -197,5 +227,6 @@ public final class PartitionOwnership {
   /** Records that the parent actor has terminated, together with all entities. */
   void onParentStopped() {
     parent = null;
+    entities.set(0);
   }
 }

@@ -297,6 +297,33 @@ class KeyedActorsTest {
   }
 
   @Test
+  void blockedEntityOfAReleasedPartitionCountsUntilItHasTerminated() {
+    var unusedCall = block("busy");
+    await().until(() -> startedKeys.contains("busy"));
+    var unused = ownership.release(HeldPartitions.partitionOf("busy", PARTITIONS), TIMEOUT);
+
+    ownership.stopAllEntities();
+    assertThat(ownership.hasEntities()).isTrue();
+    gate.countDown();
+
+    await().until(() -> !ownership.hasEntities());
+    assertThat(stoppedKeys).containsExactly("busy");
+  }
+
+  @Test
+  void noEntityStartsBetweenStopAndResume() {
+    assertThat(add("a").awaitReply()).isEqualTo(1);
+
+    ownership.stopAllEntities();
+    await().until(() -> !ownership.hasEntities());
+    assertThat(add("b").awaitRefusal()).isEqualTo(RefusalReason.DRAINING);
+    assertThat(startedKeys).containsExactly("a");
+
+    ownership.resumeEntities();
+    assertThat(add("a").awaitReply()).isEqualTo(1);
+  }
+
+  @Test
   void noCallStartsWithoutLease() {
     FakeCall running = block("a");
     FakeCall waiting = add("a");

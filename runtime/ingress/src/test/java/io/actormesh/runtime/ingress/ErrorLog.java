@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
@@ -20,11 +21,13 @@ final class ErrorLog extends AppenderBase<ILoggingEvent> implements AutoCloseabl
   private final List<String> entries = new CopyOnWriteArrayList<>();
 
   ErrorLog() {
+    NonBlockingLogger.flush();
     start();
     ROOT.addAppender(this);
   }
 
   List<String> entries() {
+    NonBlockingLogger.flush();
     return entries;
   }
 

@@ -27,7 +27,7 @@ final class ControlMessageBindings {
    */
   private static final List<String> TOP_LEVEL_CLASSES =
       List.of(
-          "io.actormesh.membership.lease.RemovalVotes",
+          "io.actormesh.membership.lease.LeaseHeartbeat",
           "io.actormesh.membership.registry.Envelope",
           "io.actormesh.runtime.admin.DrainOrders",
           "io.actormesh.runtime.admin.FailureReports",

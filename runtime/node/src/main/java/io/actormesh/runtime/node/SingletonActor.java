@@ -1,7 +1,6 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.Subscription;
-import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import java.time.Duration;
@@ -16,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Pekko cluster singleton actor that runs the only instance of a singleton service on this
  * node. Another node may start a new instance as soon as this actor has terminated, so the actor
- * always stops the local instance first.
+ * always stops the local instance first. An instance starts only when it has a new fencing token,
+ * which the lease grants once a removed predecessor has stopped.
  */
 final class SingletonActor {
 
@@ -34,7 +34,10 @@ final class SingletonActor {
 
   private record Stop() implements Command {}
 
-  private record LeaseChanged(LeaseStatus lease) implements Command {}
+  private record TermChanged() implements Command {}
+
+  private record TokenReceived(long term, @Nullable Long token, @Nullable Throwable failure)
+      implements Command {}
 
   private record StartCompleted(@Nullable Throwable failure) implements Command {}
 
@@ -46,6 +49,7 @@ final class SingletonActor {
 
   private enum State {
     IDLE,
+    AWAITING_TOKEN,
     STARTING,
     SERVING,
     STOPPING
@@ -56,9 +60,16 @@ final class SingletonActor {
   private final SingletonServices singletons;
   private final Hosting<?> hosting;
   private final String service;
-  private final Subscription leaseSubscription;
+  private final LeasedSingletons work;
+  private final Subscription termSubscription;
   private State state = State.IDLE;
-  private LeaseStatus lease = new LeaseStatus.Held();
+
+  /** The term in which the latest instance requested its token. */
+  private long term;
+
+  /** Whether the latest instance has been told to stop without waiting for its calls. */
+  private boolean aborted;
+
   private boolean stopping;
   private boolean backingOff;
   private int failures;
@@ -74,8 +85,8 @@ final class SingletonActor {
     this.hosting = hosting;
     this.service = hosting.contract().name();
     var self = context.getSelf();
-    this.leaseSubscription =
-        singletons.subscribeToLease(current -> self.tell(new LeaseChanged(current)));
+    this.work = singletons.work();
+    this.termSubscription = work.subscribe(() -> self.tell(new TermChanged()));
   }
 
   static Behavior<Command> create(SingletonServices singletons, Hosting<?> hosting) {
@@ -88,10 +99,10 @@ final class SingletonActor {
   private Behavior<Command> run() {
     LOG.info("Starting singleton service {} on this node", service);
     singletons.onActorStarted(service);
-    // The service instance is started only when the first LeaseChanged message is processed. The
-    // lease subscription has already sent that message.
+    context.getSelf().tell(new TermChanged());
     return Behaviors.receive(Command.class)
-        .onMessage(LeaseChanged.class, this::onLeaseChanged)
+        .onMessage(TermChanged.class, changed -> reconcile())
+        .onMessage(TokenReceived.class, this::onTokenReceived)
         .onMessage(StartCompleted.class, this::onStartCompleted)
         .onMessage(Withdrawn.class, this::onWithdrawn)
         .onMessage(Retry.class, this::onRetry)
@@ -100,24 +111,18 @@ final class SingletonActor {
         .build();
   }
 
-  private Behavior<Command> onLeaseChanged(LeaseChanged message) {
-    boolean wasHeld = lease instanceof LeaseStatus.Held;
-    lease = message.lease();
-    if (lease instanceof LeaseStatus.Lost lost) {
-      if (wasHeld && !stopping) {
-        LOG.warn(
-            "Stopping singleton service {} within {} ms: a majority of nodes has lost contact with"
-                + " this node or removed it, and may start the service on another node",
-            service,
-            lost.within().toMillis());
-      }
-      if (state == State.STOPPING) {
-        // The instance is already stopping, but its stop timeout may expire later than the majority
-        // lease. Shorten the timeout, so that the instance stops before another node takes over.
-        var unused = singletons.withdraw(service, lost.within());
-      }
+  private Behavior<Command> onTokenReceived(TokenReceived result) {
+    Long token = result.token();
+    if (state != State.AWAITING_TOKEN || result.term() != term || !shouldRun()) {
+      return reconcile();
     }
-    return reconcile();
+    if (token == null) {
+      return onStartFailed(result.failure());
+    }
+    state = State.STARTING;
+    context.pipeToSelf(
+        singletons.serve(hosting, term, token), (done, failure) -> new StartCompleted(failure));
+    return Behaviors.same();
   }
 
   private Behavior<Command> onStop(Stop stop) {
@@ -132,7 +137,14 @@ final class SingletonActor {
       state = State.SERVING;
       return reconcile();
     }
+    return onStartFailed(failure);
+  }
+
+  private Behavior<Command> onStartFailed(@Nullable Throwable failure) {
     state = State.IDLE;
+    if (aborted) {
+      return reconcile();
+    }
     backingOff = true;
     Duration delay = backoff();
     LOG.error("Failed to start singleton service {}; retrying in {}", service, delay, failure);
@@ -157,28 +169,62 @@ final class SingletonActor {
   }
 
   /**
-   * Starts or stops the instance to reach the desired state. Does nothing while a transition is in
-   * progress, because this method is called again when the transition completes.
+   * Starts or stops the instance to reach the desired state. A start or a stop in progress is only
+   * interrupted by the end of the term, because this method is called again when it completes.
    */
   private Behavior<Command> reconcile() {
-    boolean shouldRun = lease instanceof LeaseStatus.Held && !stopping && !singletons.isClosed();
-    if (state == State.IDLE && stopping) {
-      return Behaviors.stopped();
+    if (state == State.AWAITING_TOKEN && !shouldRun()) {
+      state = State.IDLE;
     }
-    if (state == State.IDLE && shouldRun && !backingOff) {
-      state = State.STARTING;
-      context.pipeToSelf(singletons.serve(hosting), (done, failure) -> new StartCompleted(failure));
-    } else if (state == State.SERVING && !shouldRun) {
-      state = State.STOPPING;
-      context.pipeToSelf(singletons.withdraw(service, stopTimeout()), SingletonActor::withdrawn);
+    if (state == State.IDLE) {
+      if (stopping) {
+        return Behaviors.stopped();
+      }
+      requestToken();
+      return Behaviors.same();
+    }
+    if (state != State.AWAITING_TOKEN && !aborted && !work.isCurrent(term)) {
+      abort();
+    } else if (state == State.SERVING && !shouldRun()) {
+      withdraw(aborted ? Duration.ZERO : singletons.plan().settings().drain().timeout());
     }
     return Behaviors.same();
   }
 
-  private Duration stopTimeout() {
-    return lease instanceof LeaseStatus.Lost lost
-        ? lost.within()
-        : singletons.plan().settings().drain().timeout();
+  private boolean shouldRun() {
+    return work.isCurrent(term) && !stopping && !singletons.isClosed();
+  }
+
+  private void requestToken() {
+    long current = work.term();
+    term = current;
+    if (shouldRun() && !backingOff) {
+      state = State.AWAITING_TOKEN;
+      aborted = false;
+      context.pipeToSelf(
+          singletons.nextFencingToken(),
+          (token, failure) -> new TokenReceived(current, token, failure));
+    }
+  }
+
+  /** Stops the instance immediately, even if it is still starting or is finishing its calls. */
+  private void abort() {
+    aborted = true;
+    if (state == State.SERVING) {
+      withdraw(Duration.ZERO);
+    } else {
+      // The pending StartCompleted or Withdrawn message continues from here.
+      var unused = singletons.withdraw(service, Duration.ZERO);
+    }
+    LOG.warn(
+        "Stopping singleton service {}: this node has lost its majority lease, so another node may"
+            + " start the service",
+        service);
+  }
+
+  private void withdraw(Duration timeout) {
+    state = State.STOPPING;
+    context.pipeToSelf(singletons.withdraw(service, timeout), SingletonActor::withdrawn);
   }
 
   private static Command withdrawn(@Nullable Done done, @Nullable Throwable failure) {
@@ -186,8 +232,8 @@ final class SingletonActor {
   }
 
   private Behavior<Command> onPostStop() {
-    leaseSubscription.close();
-    if (state != State.IDLE) {
+    termSubscription.close();
+    if (state != State.IDLE && state != State.AWAITING_TOKEN) {
       // Pekko stopped this actor without a termination message, which means that the node was
       // removed from the cluster.
       var unused = singletons.withdraw(service, Duration.ZERO);

@@ -2,10 +2,8 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.Subscription;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.host.Host;
@@ -16,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
@@ -43,9 +41,9 @@ final class SingletonServices {
 
   /**
    * The removal margin, which is how long a node waits before it takes over the singletons of a
-   * removed node. A margin of 1 ms is safe if a node's majority lease expires, which stops its
-   * singletons, before the node is removed. If the split brain strategy does not guarantee this
-   * order, Pekko's default margin, {@code stable-after}, is used instead.
+   * removed node. A margin of 1 ms is safe if the majority lease bounds how long that node's
+   * singletons run, because the next instance waits for its fencing token. If the split brain
+   * strategy gives no such bound, Pekko's default margin, {@code stable-after}, is used instead.
    */
   private static final Duration MIN_REMOVAL_MARGIN = Duration.ofMillis(1);
 
@@ -59,6 +57,8 @@ final class SingletonServices {
   private final MajorityLease lease;
   private final Set<String> candidateServices = ConcurrentHashMap.newKeySet();
   private final Map<String, CompletableFuture<Done>> running = new ConcurrentHashMap<>();
+  private final LeasedSingletons work;
+  private final AtomicBoolean workAdded = new AtomicBoolean();
   private volatile boolean closed;
 
   SingletonServices(
@@ -77,7 +77,9 @@ final class SingletonServices {
     this.membership = membership;
     this.clients = clients;
     this.lease = membership.lease();
-    lease.addWork(running::isEmpty);
+    this.work =
+        new LeasedSingletons(
+            running::isEmpty, () -> candidateServices.stream().anyMatch(host::isHosted));
   }
 
   /** Returns the cluster role of the nodes that can run the given service. */
@@ -96,6 +98,9 @@ final class SingletonServices {
   CompletionStage<Done> registerCandidate(Hosting<?> hosting) {
     String service = hosting.contract().name();
     candidateServices.add(service);
+    if (workAdded.compareAndSet(false, true)) {
+      lease.add(work);
+    }
     return membership
         .registry()
         .publish(entry -> HostedEntries.withSingletonCandidate(entry, hosting.contract()))
@@ -158,9 +163,7 @@ final class SingletonServices {
    */
   void stopImmediately() {
     closed = true;
-    for (String service : running.keySet()) {
-      var unused = withdraw(service, Duration.ZERO);
-    }
+    work.stop();
   }
 
   /**
@@ -196,18 +199,21 @@ final class SingletonServices {
     }
   }
 
-  /**
-   * Subscribes to the majority lease. The listener receives the current state and every later
-   * change.
-   */
-  Subscription subscribeToLease(Consumer<LeaseStatus> listener) {
-    return lease.subscribe(listener);
+  LeasedSingletons work() {
+    return work;
   }
 
-  <C> CompletionStage<Done> serve(Hosting<C> hosting) {
+  CompletionStage<Long> nextFencingToken() {
+    return lease.nextFencingToken();
+  }
+
+  /** Starts an instance, which starts no actor and no call once the given term has ended. */
+  <C> CompletionStage<Done> serve(Hosting<C> hosting, long term, long fencingToken) {
     ServiceClients serviceClients = clients.forService(hosting.contract().name());
     return host.hostSingleton(
-            hosting.contract(), () -> hosting.create(serviceClients), lease::isHeld)
+            hosting.contract(),
+            () -> hosting.create(serviceClients),
+            () -> work.isCurrent(term) && lease.isHeld())
         .thenApply(
             hosted -> {
               health.startChecks(hosting.contract().name());

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
@@ -104,6 +105,7 @@ final class SystemConfig {
         values.put("pekko.cluster.sharding.distributed-data.majority-min-cap", 0);
       }
     }
+    roles.add(LeaseProtocol.ROLE);
     values.put(ROLES, roles);
   }
 

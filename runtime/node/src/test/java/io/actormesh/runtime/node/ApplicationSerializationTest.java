@@ -105,8 +105,7 @@ class ApplicationSerializationTest {
               .confirmsMembership(
                   Cluster.get(pair.get(1).system()).selfMember().address(),
                   Membership.nodeId(pair.get(0).system()),
-                  0,
-                  false);
+                  0);
       assertThat(confirmed.toCompletableFuture().get(30, SECONDS)).isTrue();
     }
   }

@@ -53,6 +53,8 @@ final class ServiceSupervisor<C> {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ServiceSupervisor.class);
 
+  private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(100);
+
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final ServiceContext service;
@@ -112,6 +114,11 @@ final class ServiceSupervisor<C> {
   }
 
   private void spawn(Instance<C> instance) {
+    // The parent of a keyed service runs no application code, so it needs no lease.
+    if (!service.keyed() && !service.holdsLease()) {
+      timers.startSingleTimer(instance.id(), new Spawn(instance.id()), LEASE_CHECK_INTERVAL);
+      return;
+    }
     ActorRef<RunToken> actor =
         context.spawn(behaviorFactory.apply(instance), Integer.toString(instance.id()), dispatcher);
     context.watch(actor);

@@ -11,8 +11,6 @@ import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.lease.MajorityLease.LeaseStatus;
-import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -42,6 +40,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
@@ -53,8 +52,6 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
  * partition.
  */
 public final class KeyedServices {
-
-  private static final NonBlockingLogger LOG = NonBlockingLogger.of(KeyedServices.class);
 
   private static final String ROLE_PREFIX = "actormesh-keyed-";
 
@@ -155,6 +152,7 @@ public final class KeyedServices {
                 registry::snapshot,
                 publish,
                 () -> node.settings().drain().timeout(),
+                this::whenFormerMembersStopped,
                 node.timers(),
                 lease.expiresBeforeRemoval()));
     var unusedRegistrySubscription = registry.subscribe(local::update);
@@ -165,7 +163,7 @@ public final class KeyedServices {
     labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
     // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
     boolean journaled = definition.stores() && node.state().store().isPresent();
-    lease.addWork(() -> journaled && !consumers.isSource(name));
+    lease.add(new LeasedEntities(ownership, () -> journaled && !consumers.isSource(name)));
     watch();
     Executor blocking = node.blocking();
     return CompletableFuture.runAsync(
@@ -199,6 +197,13 @@ public final class KeyedServices {
               return Done.getInstance();
             },
             blocking);
+  }
+
+  /** Moves the completion off the lease's thread, because its dependents take a lock. */
+  private CompletionStage<Void> whenFormerMembersStopped() {
+    Executor dispatcher =
+        node.system().dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+    return lease.whenFormerMembersStopped().thenRunAsync(() -> {}, dispatcher);
   }
 
   private Map<String, String> labels(String service, LocalPartitions local) {
@@ -272,8 +277,7 @@ public final class KeyedServices {
             .withNoPassivationStrategy();
     if (lease.expiresBeforeRemoval()) {
       // Take over the shard coordinator of a removed node without a safety delay. This is safe
-      // because a node's majority lease expires, which stops its entities, before the node is
-      // removed.
+      // because the new owner of a partition waits until former members have stopped their work.
       settings =
           settings.withCoordinatorSingletonSettings(
               settings
@@ -338,14 +342,13 @@ public final class KeyedServices {
     }
     var unusedRegistrySubscription =
         membership.registry().subscribe(snapshot -> startMissing(snapshot, true));
-    var unusedLeaseSubscription = lease.subscribe(this::onLeaseChanged);
     poll();
   }
 
   /**
    * Restarts the shard coordinator when a node that owns partitions crashes, so that those
-   * partitions are reallocated immediately. This is done only if a node's majority lease is
-   * guaranteed to expire before its removal, because its entities could otherwise still be running.
+   * partitions are reallocated immediately. This is done only if the majority lease bounds how long
+   * a removed node's entities run, so that the new owners can wait for them.
    */
   private void restartAfterCrashes(String service) {
     if (lease.expiresBeforeRemoval()) {
@@ -367,27 +370,12 @@ public final class KeyedServices {
     services.values().forEach(service -> service.startMissing(snapshot, onlyNew));
   }
 
-  private void onLeaseChanged(LeaseStatus leaseState) {
-    boolean anyServed = services.values().stream().anyMatch(service -> service.local().anyServed());
-    if (anyServed && leaseState instanceof LeaseStatus.Lost lost) {
-      LOG.warn(
-          "Stopping keyed services within {} ms: this node was removed or is unreachable from a"
-              + " majority of the cluster, so its partitions may be reassigned to other nodes",
-          lost.within().toMillis());
-      services
-          .values()
-          .forEach(service -> service.local().ownership().stopAllEntities(lost.within()));
-    }
-  }
-
   /**
    * Stops all entities immediately. Called when this node has been removed from the cluster,
    * because other nodes may already be taking over its partitions.
    */
   public void stopImmediately() {
-    services
-        .values()
-        .forEach(service -> service.local().ownership().stopAllEntities(Duration.ZERO));
+    services.values().forEach(service -> service.local().ownership().stopAllEntities());
   }
 
   /**

@@ -41,14 +41,17 @@ final class LocalPartitions {
    * @param publish publishes the {@link #labels} to the other nodes
    * @param releaseTimeout the time that entities have to finish their work when their partition
    *     moves
+   * @param formerMembersStopped returns a stage that completes when the members that have been
+   *     downed or removed so far have stopped their entities
    * @param offersEnabled whether this node may keep serving a partition while it is being
-   *     reallocated (see {@link PartitionHandOff}). This is safe only if a node's entities stop
-   *     before the node is removed, because the new owner starts serving upon the removal.
+   *     reallocated (see {@link PartitionHandOff}). This is safe only if the majority lease bounds
+   *     how long a removed node's entities run, because the removal ends the offer.
    */
   record Node(
       Supplier<RegistrySnapshot> snapshot,
       Supplier<CompletionStage<EntryConfirmation>> publish,
       Supplier<Duration> releaseTimeout,
+      Supplier<CompletionStage<Void>> formerMembersStopped,
       Timers timers,
       boolean offersEnabled) {}
 
@@ -68,6 +71,11 @@ final class LocalPartitions {
   }
 
   private final class Holder implements PartitionHandOff.Holder {
+    @Override
+    public CompletionStage<Void> whenFormerMembersStopped() {
+      return node.formerMembersStopped().get();
+    }
+
     @Override
     public void hold(int partition) {
       ownership.hold(partition);

@@ -18,15 +18,19 @@ import org.apache.pekko.Done;
  * owner then stops its entities and withdraws the offer, and the new owner starts serving. This
  * class is thread-safe.
  *
- * <p>Two rules guarantee that a key never has two entities. First, a node starts serving a
+ * <p>Three rules guarantee that a key never has two entities. First, a node starts serving a
  * partition only if the partition is allocated to that node and no node has an offer for it.
- * Second, a partition can be reallocated only after its entities have stopped or all nodes have
- * confirmed the offer.
+ * Second, a partition can be reallocated only after its entities have stopped, all nodes have
+ * confirmed the offer, or its owner has been removed. Third, once the first rule is met, the node
+ * waits until the members that have been downed or removed have stopped their entities.
  */
 final class PartitionHandOff {
 
   /** The component that serves partitions on this node. Its methods must not block. */
   interface Holder {
+
+    /** Returns a stage that completes when downed and removed members have stopped their work. */
+    CompletionStage<Void> whenFormerMembersStopped();
 
     void hold(int partition);
 
@@ -72,6 +76,12 @@ final class PartitionHandOff {
   private final Map<Integer, Offer> offers = new HashMap<>();
   private final BitSet incoming = new BitSet();
 
+  /**
+   * The available partitions that wait for former members to stop. The value identifies the wait,
+   * because an abandoned one does not cover the members that were removed after it began.
+   */
+  private final Map<Integer, Object> waits = new HashMap<>();
+
   PartitionHandOff(String service, Holder holder, Timers timers) {
     this.holder = holder;
     this.timers = timers;
@@ -100,9 +110,7 @@ final class PartitionHandOff {
                 release(partition, offer);
               }
             });
-    if (acquireReleased()) {
-      holder.onChanged();
-    }
+    acquireAvailable();
   }
 
   /** Handles the allocation of a partition to this node. */
@@ -115,20 +123,32 @@ final class PartitionHandOff {
     }
     incoming.set(partition);
     holder.expect(partition);
-    boolean unused = acquireReleased();
+    acquireAvailable();
     holder.onChanged();
   }
 
-  private boolean acquireReleased() {
-    int[] available =
-        incoming.stream()
-            .filter(candidate -> !offers.containsKey(candidate) && !peers.isOutgoing(candidate))
-            .toArray();
-    for (int partition : available) {
+  private void acquireAvailable() {
+    waits.keySet().removeIf(partition -> !isAvailable(partition));
+    for (int partition : incoming.stream().filter(this::isAvailable).toArray()) {
+      Object wait = new Object();
+      if (waits.putIfAbsent(partition, wait) == null) {
+        var unused = holder.whenFormerMembersStopped().thenRun(() -> acquire(partition, wait));
+      }
+    }
+  }
+
+  private boolean isAvailable(int partition) {
+    return incoming.get(partition)
+        && !offers.containsKey(partition)
+        && !peers.isOutgoing(partition);
+  }
+
+  private synchronized void acquire(int partition, Object wait) {
+    if (waits.remove(partition, wait) && isAvailable(partition)) {
       incoming.clear(partition);
       holder.hold(partition);
+      holder.onChanged();
     }
-    return available.length > 0;
   }
 
   /**
@@ -171,6 +191,7 @@ final class PartitionHandOff {
    */
   synchronized CompletionStage<Done> release(int partition) {
     incoming.clear(partition);
+    waits.remove(partition);
     Offer offer = offers.get(partition);
     if (offer != null) {
       release(partition, offer);
@@ -196,7 +217,7 @@ final class PartitionHandOff {
 
   private synchronized void onReleased(int partition, Offer offer) {
     offers.remove(partition);
-    boolean unused = acquireReleased();
+    acquireAvailable();
     holder.onChanged();
     offer.released.complete(Done.getInstance());
   }

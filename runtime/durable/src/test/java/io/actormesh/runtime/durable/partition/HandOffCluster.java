@@ -38,6 +38,7 @@ final class HandOffCluster {
     final NodeId id;
     final PartitionHandOff handOff;
     boolean serving;
+    CompletableFuture<Void> formerMembersStopped = CompletableFuture.completedFuture(null);
 
     private final VirtualTime time = new VirtualTime();
     private final Map<NodeId, NodeEntry> receivedEntries = new HashMap<>();
@@ -48,6 +49,11 @@ final class HandOffCluster {
       id = new NodeId("127.0.0.1:" + (number + 1), 1);
       handOff = new PartitionHandOff(SERVICE, this, time);
       entry = entry(id, 0, ";");
+    }
+
+    @Override
+    public CompletionStage<Void> whenFormerMembersStopped() {
+      return formerMembersStopped;
     }
 
     @Override

@@ -4,10 +4,13 @@ import static io.actormesh.runtime.durable.partition.HandOffCluster.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.NodeEntry;
+import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.durable.partition.HandOffCluster.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +53,49 @@ class PartitionHandOffTest {
 
     assertThat(oldOwner.serving).isTrue();
     assertThat(oldOwner.handOff.moving().isEmpty()).isTrue();
+  }
+
+  @Test
+  void allocatedPartitionIsServedAfterFormerMembersHaveStopped() {
+    newOwner.formerMembersStopped = new CompletableFuture<>();
+
+    newOwner.handOff.onAllocated(PARTITION);
+    cluster.deliverAll();
+    assertThat(newOwner.serving).isFalse();
+
+    newOwner.formerMembersStopped.complete(null);
+    assertThat(newOwner.serving).isTrue();
+    assertThat(newOwner.handOff.moving().isEmpty()).isTrue();
+  }
+
+  @Test
+  void releaseAbandonsTheWaitForFormerMembers() {
+    CompletableFuture<Void> abandoned = new CompletableFuture<>();
+    newOwner.formerMembersStopped = abandoned;
+    newOwner.handOff.onAllocated(PARTITION);
+    assertThat(newOwner.handOff.release(PARTITION)).isCompleted();
+    newOwner.formerMembersStopped = new CompletableFuture<>();
+    newOwner.handOff.onAllocated(PARTITION);
+
+    abandoned.complete(null);
+    assertThat(newOwner.serving).isFalse();
+
+    newOwner.formerMembersStopped.complete(null);
+    assertThat(newOwner.serving).isTrue();
+  }
+
+  @Test
+  void newOwnerWaitsForAnOldOwnerThatIsRemovedDuringItsOffer() {
+    offerFromOldOwner();
+    newOwner.handOff.onAllocated(PARTITION);
+
+    newOwner.formerMembersStopped = new CompletableFuture<>();
+    newOwner.handOff.update(RegistrySnapshot.of(2, newOwner.id, Map.of(), Set.of(), Set.of()));
+    assertThat(newOwner.serving).isFalse();
+
+    oldOwner.serving = false;
+    newOwner.formerMembersStopped.complete(null);
+    assertThat(newOwner.serving).isTrue();
   }
 
   @Test

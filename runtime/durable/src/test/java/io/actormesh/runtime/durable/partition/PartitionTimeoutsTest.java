@@ -43,7 +43,13 @@ class PartitionTimeoutsTest {
           SERVICE,
           new PartitionOwnership(
               "id", new KeyedSettings(8, Duration.ofMinutes(1), 10, 10), () -> true, false, time),
-          new LocalPartitions.Node(() -> snapshot, this::publish, () -> Duration.ZERO, time, true));
+          new LocalPartitions.Node(
+              () -> snapshot,
+              this::publish,
+              () -> Duration.ZERO,
+              () -> CompletableFuture.completedStage(null),
+              time,
+              true));
 
   @Test
   void changesDuringAnUnconfirmedUpdateArePublishedTogetherAfter50Milliseconds() {

@@ -1,0 +1,116 @@
+package io.actormesh.membership.cluster;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.formation.CompatibilityExchange;
+import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.lease.LeaseEnvironment;
+import io.actormesh.membership.lease.LeaseHeartbeat;
+import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.membership.registry.PeerActor;
+import io.actormesh.membership.registry.PeerActors;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.remote.UniqueAddress;
+import org.apache.pekko.remote.artery.QuarantinedEvent;
+
+/** The effects of the lease protocol on a Pekko cluster and on this process. */
+final class ClusterEnvironment implements LeaseEnvironment {
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(MajorityLease.class);
+
+  /** The exit code with which Pekko ends the process of a downed node. */
+  private static final int HALT_EXIT_CODE = 255;
+
+  private static final Duration LAST_LINE_TIMEOUT = Duration.ofMillis(50);
+
+  private final ActorSystem<?> system;
+  private final NodeId self;
+  private final InstantSource clock;
+  private final Executor thread;
+  private final Cluster cluster;
+  private final CompatibilityExchange exchange;
+  private final PeerActors<LeaseHeartbeat> leaseActors;
+  private final Map<NodeId, PeerActor<LeaseHeartbeat>> resolved = new WeakHashMap<>();
+
+  /**
+   * Creates the environment.
+   *
+   * @param thread runs the callbacks on the protocol's thread
+   */
+  ClusterEnvironment(ActorSystem<?> system, NodeId self, InstantSource clock, Executor thread) {
+    this.system = system;
+    this.self = self;
+    this.clock = clock;
+    this.thread = thread;
+    this.cluster = Cluster.get(system);
+    this.exchange = new CompatibilityExchange(system);
+    this.leaseActors = new PeerActors<>(system, LeaseActor.NAME);
+  }
+
+  @Override
+  public void send(NodeId member, LeaseHeartbeat heartbeat) {
+    resolved.computeIfAbsent(member, id -> leaseActors.at(id.address())).tell(heartbeat);
+  }
+
+  @Override
+  public void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms) {
+    var unused =
+        exchange
+            .confirmsMembership(address(member), self, holdMillis)
+            .thenAcceptAsync(confirms, thread);
+  }
+
+  @Override
+  public void probePort(NodeId member, Consumer<Boolean> refused) {
+    var unused = PortProbe.isRefused(member.address()).thenAcceptAsync(refused, thread);
+  }
+
+  @Override
+  public void markUnreachable(NodeId member) {
+    UniqueAddress address = new UniqueAddress(address(member), member.incarnation());
+    system.classicSystem().eventStream().publish(new QuarantinedEvent(address));
+  }
+
+  @Override
+  public void down(NodeId member) {
+    cluster.down(address(member));
+  }
+
+  @Override
+  public void halt() {
+    String problem =
+        "A singleton service or an entity is still running although the lease of this node has"
+            + " expired, probably because its handler is blocked, and another node may start it";
+    if (!system.settings().config().getBoolean("pekko.coordinated-shutdown.exit-jvm")) {
+      LOG.error(
+          "{}. The process cannot be halted, because pekko.coordinated-shutdown.exit-jvm is off",
+          problem);
+      return;
+    }
+    LOG.error("{}. Halting the process", problem);
+    NonBlockingLogger.flush(LAST_LINE_TIMEOUT);
+    Runtime.getRuntime().halt(HALT_EXIT_CODE);
+  }
+
+  @Override
+  public long wallMillis() {
+    return clock.millis();
+  }
+
+  @Override
+  public void warn(String message) {
+    LOG.warn("{}", message);
+  }
+
+  private Address address(NodeId member) {
+    return HostPort.parse("member address", member.address()).addressLike(cluster.selfAddress());
+  }
+}

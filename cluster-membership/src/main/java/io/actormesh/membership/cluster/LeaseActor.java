@@ -1,0 +1,129 @@
+package io.actormesh.membership.cluster;
+
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseHeartbeat;
+import io.actormesh.membership.lease.LeaseProtocol;
+import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.membership.quorum.Majority;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
+import scala.concurrent.ExecutionContext;
+
+/**
+ * Runs the {@link LeaseProtocol} in an actor with its own thread. The actor keeps its own view of
+ * the members, so that it depends on no listener, and so that a request from a singleton or a
+ * partition is processed after the removal that caused it.
+ */
+final class LeaseActor implements Executor, Timers {
+
+  /** The name of the actor on every node. */
+  static final String NAME = "actormesh-lease";
+
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(LeaseActor.class);
+  private static final String DISPATCHER = "actormesh-lease.dispatcher";
+
+  private final ActorSystem<?> system;
+  private final LeaseProtocol protocol;
+  private final ActorRef<Object> actor;
+  private MembershipView view;
+
+  private LeaseActor(
+      ActorSystem<?> system,
+      NodeId self,
+      Majority majority,
+      LeaseTerms terms,
+      InstantSource clock) {
+    this.system = system;
+    this.view = MembershipView.empty(self);
+    this.protocol =
+        new LeaseProtocol(
+            self, majority, terms, this, new ClusterEnvironment(system, self, clock, this));
+    this.actor =
+        system.systemActorOf(
+            Behaviors.receiveMessage(this::receive),
+            NAME,
+            DispatcherSelector.fromConfig(DISPATCHER));
+  }
+
+  /** Starts the protocol. Call this method once per actor system, before the node joins. */
+  static MajorityLease start(
+      ActorSystem<?> system,
+      NodeId self,
+      Majority majority,
+      LeaseTerms terms,
+      InstantSource clock) {
+    LeaseActor started = new LeaseActor(system, self, majority, terms, clock);
+    Cluster.get(system)
+        .subscribe(
+            Adapter.toClassic(started.actor),
+            ClusterEvent.initialStateAsEvents(),
+            ClusterDomainEvent.class);
+    PauseAwareFailureDetector.extendBy(system, started.protocol::extensionMillis);
+    return new MajorityLease(started.protocol, started, majority.isCountBased());
+  }
+
+  private Behavior<Object> receive(Object message) {
+    try {
+      if (message instanceof Runnable task) {
+        task.run();
+      } else if (message instanceof LeaseHeartbeat heartbeat) {
+        protocol.onHeartbeat(heartbeat);
+      } else if (message instanceof ClusterDomainEvent event) {
+        onEvent(event);
+      }
+    } catch (RuntimeException e) {
+      // The actor must go on, because nothing else would stop this node's work in time.
+      LOG.error("The lease protocol failed to process a {}", message.getClass().getName(), e);
+    }
+    return Behaviors.same();
+  }
+
+  private void onEvent(ClusterDomainEvent event) {
+    MembershipView next = ClusterEvents.apply(view, event, Instant.EPOCH);
+    if (next.version() > view.version()) {
+      view = next;
+      protocol.onView(next);
+    }
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    actor.tell(task);
+  }
+
+  @Override
+  public long nowNanos() {
+    return Timers.system().nowNanos();
+  }
+
+  @Override
+  public Timer schedule(Duration delay, Runnable task) {
+    try {
+      // The scheduler's thread sends the message, so the timer depends on no other dispatcher.
+      Cancellable timer =
+          system
+              .scheduler()
+              .scheduleOnce(
+                  delay, () -> execute(task), ExecutionContext.fromExecutor(Runnable::run));
+      return timer::cancel;
+    } catch (IllegalStateException terminated) {
+      return () -> {};
+    }
+  }
+}

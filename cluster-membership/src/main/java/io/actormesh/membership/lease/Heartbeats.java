@@ -1,0 +1,98 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
+import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
+import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
+
+/** Decides the hold times that this node requests and grants, and sends them to the members. */
+final class Heartbeats {
+
+  /**
+   * The interval between padded heartbeats in a healthy mesh. A wrong MTU lets small messages pass,
+   * and would otherwise break the links of a member one by one, whenever gossip needs them.
+   */
+  private static final long PADDING_INTERVAL_MILLIS = 30_000;
+
+  private static final byte[] PADDING = incompressible(2_048);
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final Holder holder;
+  private final Starvation starvation;
+  private final LeaseEnvironment environment;
+  private long paddedAt = NEVER;
+
+  Heartbeats(
+      Voters voters,
+      LeaseTerms terms,
+      Holder holder,
+      Starvation starvation,
+      LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.holder = holder;
+    this.starvation = starvation;
+    this.environment = environment;
+  }
+
+  /** Returns whether the next round should be padded, and records that it is. */
+  boolean takePadding(boolean anyLinkLate, long now) {
+    boolean due = anyLinkLate || now - paddedAt >= PADDING_INTERVAL_MILLIS;
+    paddedAt = due ? now : paddedAt;
+    return due;
+  }
+
+  /** Sends a heartbeat to a member of this release. */
+  void send(Peer peer, Opinions opinions, long token, boolean urgent, boolean padded, long now) {
+    Request latest = peer.request();
+    Echo echo =
+        latest == null
+            ? null
+            : peer.respond(latest, grant(peer, latest), starvation.measured(), now);
+    boolean early = terms.removesEarly() && voters.isCountBased() && holder.hasWork();
+    environment.send(
+        peer.id,
+        new LeaseHeartbeat(
+            voters.self(),
+            peer.id.incarnation(),
+            new Request(
+                now, requestedHold(), early, peer.confirmation.wasReceived(), voters.startedAt()),
+            echo,
+            token,
+            urgent,
+            opinions.equals(Opinions.NONE) ? null : opinions,
+            padded ? ByteBuffer.wrap(PADDING) : null));
+  }
+
+  /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */
+  long requestedHold() {
+    long usual = terms.hold(voters.size(), holder.isFenced());
+    return voters.hasEarlierRelease()
+        ? usual
+        : Math.max(usual, Math.min(usual + starvation.current(), terms.removalTime()));
+  }
+
+  private long grant(Peer peer, Request request) {
+    return confirms(peer)
+        ? Math.min(terms.longestHold(), request.hold() + starvation.current())
+        : 0;
+  }
+
+  /**
+   * Returns whether this node confirms a member. An earlier release removes any member that stays
+   * suspected, and relies on its lease to have ended by then.
+   */
+  boolean confirms(Peer peer) {
+    return !peer.revoked && !(voters.hasEarlierRelease() && voters.isSuspected(peer));
+  }
+
+  private static byte[] incompressible(int size) {
+    byte[] bytes = new byte[size];
+    new SplittableRandom(size).nextBytes(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,221 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.lease.Confirmation.Deadline;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * This node's own lease. As its deadlines pass, the node starts no more calls, stops its actors,
+ * halts if they are still running, and finally downs itself. A confirmation by a majority undoes
+ * each step up to the halt, unless the node has been revoked.
+ */
+final class Holder {
+
+  /** The delay of a timer from which the process counts as having been paused. */
+  static final long PAUSE_MILLIS = 500;
+
+  /** The time after a pause in which the node can renew its lease without restarting its actors. */
+  private static final long RESUME_GRACE_MILLIS = 650;
+
+  /** The time after a pause before the node halts, if it may have been replaced meanwhile. */
+  private static final long RESUME_HALT_MILLIS = 900;
+
+  /** The time after a pause before the node halts, if the others still wait for it. */
+  private static final long MAX_RESUME_HALT_MILLIS = 3_000;
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final LeaseClock clock;
+  private final LeaseEnvironment environment;
+  private final List<LeasedWork> work = new ArrayList<>();
+  private volatile long lastCallAt = NEVER;
+  private long stopAt = NEVER;
+  private long resumedAt = NEVER;
+  private long stoppedAt;
+  private boolean halts;
+  private long updatedAt;
+  private long isolatedFor;
+  private long distrustedBefore = NEVER;
+  private boolean running;
+  private boolean stopped;
+  private boolean revoked;
+  private boolean downed;
+
+  Holder(Voters voters, LeaseTerms terms, LeaseClock clock, LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.clock = clock;
+    this.environment = environment;
+  }
+
+  void add(LeasedWork added) {
+    work.add(added);
+    if (stopped) {
+      added.stop();
+    }
+  }
+
+  boolean hasWork() {
+    return !work.isEmpty();
+  }
+
+  boolean isFenced() {
+    return hasWork() && work.stream().allMatch(LeasedWork::isFenced);
+  }
+
+  /** Returns whether a call may start. Any thread may call this method. */
+  boolean isHeld() {
+    return clock.isBefore(lastCallAt);
+  }
+
+  long lastCallAt() {
+    return lastCallAt;
+  }
+
+  boolean isRevoked() {
+    return revoked;
+  }
+
+  /** Records a member's confirmation of the request that this node sent at the given time. */
+  void onConfirmed(Peer peer, long requestedAt, long hold) {
+    if (requestedAt >= distrustedBefore) {
+      // An earlier release removes a node after a fixed time, whatever its lease.
+      long usable = voters.hasEarlierRelease() ? Math.min(hold, usualHold()) : hold;
+      peer.confirmation.add(requestedAt, usable, terms.untilLastCall(usable, voters.size()));
+    }
+  }
+
+  private long usualHold() {
+    return terms.hold(voters.size(), false);
+  }
+
+  /** Shortens extended confirmations, because a member of an earlier release has joined. */
+  void onEarlierReleaseJoined(long now) {
+    long hold = usualHold();
+    Confirmation usual = new Confirmation();
+    usual.add(now, hold, terms.untilLastCall(hold, voters.size()));
+    voters.peers().forEach(peer -> peer.confirmation.limit(usual::at));
+  }
+
+  /** Discards all confirmations, because more time may have passed than the clock shows. */
+  void onSuspension(long now) {
+    distrustedBefore = now;
+    lastCallAt = NEVER;
+    resumedAt = running ? now : resumedAt;
+    voters.peers().forEach(peer -> peer.confirmation.limit(deadline -> NEVER));
+  }
+
+  /** Ends the lease for good, because Pekko has downed or removed this node. */
+  void onRemoved(long now) {
+    downed = true;
+    onRevoked(now);
+  }
+
+  /** Ends the lease for good. */
+  void onRevoked(long now) {
+    if (!revoked) {
+      revoked = true;
+      lastCallAt = NEVER;
+      stop("it has been removed from the cluster", now);
+    }
+  }
+
+  /** Applies the deadlines that have passed, and returns the time of the next one. */
+  long update(boolean wasPaused, long extension, long now) {
+    if (wasPaused && updatedAt < stopAt) {
+      resumedAt = now;
+    }
+    long elapsed = wasPaused ? 0 : Math.min(PAUSE_MILLIS, now - updatedAt);
+    updatedAt = now;
+    if (!revoked && voters.hasJoined()) {
+      renew(now);
+      isolatedFor = now > deadline(Deadline.CONTACT) ? isolatedFor + elapsed : 0;
+    }
+    long haltAt = halts ? haltAt() : FOREVER;
+    if (now >= haltAt) {
+      haltIfRunning(now - haltAt);
+    }
+    // A joining node runs no work, and gets no responses until gossip has announced it.
+    long timeout = terms.shutdownAfter() + (voters.isJoining() ? extension : 0);
+    if (voters.isCountBased() && isolatedFor >= timeout && !revoked) {
+      environment.warn(
+          "This node is downing itself, because it has not reached a majority of the nodes for "
+              + (terms.acceptablePause() + isolatedFor) / 1000
+              + " s");
+      onRevoked(now);
+    }
+    if (revoked && !downed) {
+      downed = true;
+      environment.down(voters.self());
+    }
+    return running ? Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS) : haltAt;
+  }
+
+  private void renew(long now) {
+    // Without a majority rule, only the split brain resolver knows which side must stop.
+    stopAt = voters.isCountBased() ? deadline(Deadline.STOP) : FOREVER;
+    long lastCall = deadline(Deadline.LAST_CALL);
+    if (running && now >= Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS)) {
+      stop("a majority of the nodes has not confirmed it in time", now);
+    } else if (!running && now <= lastCall && !voters.isJoining()) {
+      running = true;
+      halts = false;
+      if (stopped) {
+        stopped = false;
+        work.forEach(LeasedWork::resume);
+      }
+    }
+    lastCallAt = running ? lastCall : NEVER;
+  }
+
+  private void stop(String reason, long now) {
+    if (stopped) {
+      return;
+    }
+    boolean wasRunning = work.stream().anyMatch(LeasedWork::isRunning);
+    lastCallAt = NEVER;
+    running = false;
+    stopped = true;
+    stoppedAt = now;
+    halts = true;
+    work.forEach(LeasedWork::stop);
+    if (wasRunning) {
+      environment.warn(
+          "Stopping the singleton services and entities of this node, because "
+              + reason
+              + ". Other nodes may take them over");
+    }
+  }
+
+  private long haltAt() {
+    long expiry = voters.isCountBased() ? Math.max(stoppedAt, deadline(Deadline.EXPIRY)) : FOREVER;
+    long replacedAt = revoked ? NEVER : deadline(Deadline.CONTACT) + terms.stableAfter();
+    long afterPause =
+        Math.max(
+            resumedAt + RESUME_HALT_MILLIS,
+            Math.min(replacedAt, resumedAt + MAX_RESUME_HALT_MILLIS));
+    return Math.max(afterPause, Math.min(expiry, stoppedAt + terms.removalTime()));
+  }
+
+  /** Gives fenced work longer, because stopping many entities takes time and is not urgent. */
+  private void haltIfRunning(long overdue) {
+    boolean fencedOverdue = overdue >= terms.acceptablePause();
+    halts = !fencedOverdue;
+    if (work.stream().anyMatch(each -> each.isRunning() && (fencedOverdue || !each.isFenced()))) {
+      halts = false;
+      revoked = true;
+      environment.halt();
+    }
+  }
+
+  private long deadline(Deadline deadline) {
+    return voters
+        .electorate()
+        .highest(
+            peer -> peer.confirmation.at(deadline),
+            peer -> peer.confirmation.excusedUntil(deadline));
+  }
+}

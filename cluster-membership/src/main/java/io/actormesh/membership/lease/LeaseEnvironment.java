@@ -1,0 +1,35 @@
+package io.actormesh.membership.lease;
+
+import io.actormesh.membership.NodeId;
+import java.util.function.Consumer;
+
+/**
+ * The effects of {@link LeaseProtocol}. A node implements them with Pekko, and the simulation with
+ * a model. No method blocks, and callbacks run later, on the protocol's thread.
+ */
+public interface LeaseEnvironment {
+
+  /** Sends a heartbeat to the member's address. The message may be lost. */
+  void send(NodeId member, LeaseHeartbeat heartbeat);
+
+  /** Requests a confirmation from a member of an earlier release, which may never respond. */
+  void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms);
+
+  /** Tests whether the member's cluster port refuses connections. */
+  void probePort(NodeId member, Consumer<Boolean> refused);
+
+  /** Marks another member as unreachable in Pekko's gossip, for good. */
+  void markUnreachable(NodeId member);
+
+  /** Downs a member, which may be this node. Pekko removes it once it is unreachable. */
+  void down(NodeId member);
+
+  /** Ends the process immediately. */
+  void halt();
+
+  /** Returns the wall clock in milliseconds. Any thread may call this method. */
+  long wallMillis();
+
+  /** Logs an event that the operator should know of. */
+  void warn(String message);
+}

@@ -1,0 +1,270 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
+import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
+import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
+import io.actormesh.membership.quorum.Majority;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+
+/**
+ * One node's part in the lease protocol. Messages and views only change the recorded state, and a
+ * timer then draws all conclusions from that state.
+ *
+ * <p>One thread at a time must call the methods and run the timers, except that any thread may call
+ * {@link #isHeld} and {@link #extensionMillis}.
+ */
+public final class LeaseProtocol {
+
+  /** The cluster role of the nodes that speak this protocol, which earlier releases do not. */
+  public static final String ROLE = "actormesh-lease-2";
+
+  private static final long IDLE_TICK_MILLIS = 250;
+  private static final long ALERT_TICK_MILLIS = 100;
+
+  /** The delay before news is processed, in which the messages of other members can arrive. */
+  private static final long REACTION_MILLIS = 10;
+
+  private final LeaseTerms terms;
+  private final Timers timers;
+  private final LeaseEnvironment environment;
+  private final LeaseClock clock;
+  private final Voters voters;
+  private final Starvation starvation;
+  private final Holder holder;
+  private final Suspicions suspicions;
+  private final Revocations revocations;
+  private final Takeovers takeovers;
+  private final Heartbeats heartbeats;
+  private Timers.Timer timer = () -> {};
+  private long tickAt = FOREVER;
+  private long roundAt;
+
+  /** Creates the protocol, which starts with the first view that contains this node. */
+  public LeaseProtocol(
+      NodeId self,
+      Majority majority,
+      LeaseTerms terms,
+      Timers timers,
+      LeaseEnvironment environment) {
+    this.terms = terms;
+    this.timers = timers;
+    this.environment = environment;
+    this.clock = new LeaseClock(timers, environment::wallMillis);
+    this.voters = new Voters(self, environment.wallMillis(), majority, terms);
+    this.starvation = new Starvation(terms);
+    this.holder = new Holder(voters, terms, clock, environment);
+    this.suspicions = new Suspicions(voters, terms, environment);
+    this.revocations = new Revocations(voters, terms, environment);
+    this.takeovers = new Takeovers(voters, environment::wallMillis);
+    this.heartbeats = new Heartbeats(voters, terms, holder, starvation, environment);
+  }
+
+  /** Returns whether a call to leased work may start. */
+  public boolean isHeld() {
+    return holder.isHeld();
+  }
+
+  /** Returns the time by which the failure detector should extend its timeout due to starvation. */
+  public long extensionMillis() {
+    return starvation.measured();
+  }
+
+  /** Declares work that runs under the lease. */
+  public void add(LeasedWork work) {
+    holder.add(work);
+  }
+
+  /** Runs the task once this node holds the lease and all former members have stopped. */
+  public void whenFormerMembersStopped(Runnable task) {
+    takeovers.await(task);
+    tickWithin(0);
+  }
+
+  /** Issues a fencing token once this node holds the lease and all former members have stopped. */
+  public void nextFencingToken(LongConsumer recipient) {
+    takeovers.awaitToken(recipient);
+    tickWithin(0);
+  }
+
+  /** Applies the next view of Pekko's membership. */
+  public void onView(MembershipView view) {
+    long now = clock.now();
+    MemberStatus own = view.selfMember().map(Member::status).orElse(MemberStatus.DOWN);
+    if (own != MemberStatus.DOWN) {
+      Electorate previous = voters.electorate();
+      boolean hadEarlierRelease = voters.hasEarlierRelease();
+      List<Peer> departed = voters.update(view, own, now);
+      if (voters.isCountBased()) {
+        revocations.onView(departed, previous, now);
+      }
+      if (voters.hasEarlierRelease() && !hadEarlierRelease) {
+        holder.onEarlierReleaseJoined(now);
+      }
+    } else if (voters.hasJoined()) {
+      holder.onRemoved(now);
+    }
+    tickWithin(REACTION_MILLIS);
+  }
+
+  /** Processes a heartbeat. It is ignored unless it is from a member and for this incarnation. */
+  public void onHeartbeat(LeaseHeartbeat heartbeat) {
+    long now = clock.now();
+    Peer peer = voters.peer(heartbeat.from());
+    if (peer == null
+        || heartbeat.to() != voters.self().incarnation()
+        || !peer.onRequest(heartbeat.request(), now)) {
+      return;
+    }
+    peer.link.onHeard(now);
+    peer.token = heartbeat.token();
+    takeovers.onToken(heartbeat.token());
+    Echo echo = heartbeat.echo();
+    if (echo != null) {
+      onEcho(peer, echo, now);
+    }
+    boolean isNews =
+        onOpinions(peer, Objects.requireNonNullElse(heartbeat.opinions(), Opinions.NONE), now);
+    if (heartbeat.urgent()) {
+      // The first response asks for one in return, so that both nodes are confirmed at once.
+      boolean urgent = echo == null && !peer.confirmation.wasReceived();
+      heartbeats.send(peer, opinions(now), takeovers.highestToken(), urgent, false, now);
+    }
+    if (isNews || isWaitingForResponses(now)) {
+      tickWithin(REACTION_MILLIS);
+    }
+  }
+
+  /** Returns whether to confirm a member of an earlier release, and records the confirmation. */
+  public boolean confirmEarlierRelease(NodeId member) {
+    Peer peer = voters.peer(member);
+    boolean confirms =
+        peer != null && peer.status() != MemberStatus.DOWN && heartbeats.confirms(peer);
+    if (peer != null && confirms) {
+      peer.grant(clock.now(), terms.holdOfEarlierReleases());
+    }
+    return confirms;
+  }
+
+  private void onEcho(Peer peer, Echo echo, long now) {
+    peer.link.onEcho(echo.sentAt(), echo.delay(), now);
+    peer.confirmation.extendContact(echo.sentAt() + terms.acceptablePause() + echo.extension());
+    if (echo.hold() > 0) {
+      holder.onConfirmed(peer, echo.sentAt(), echo.hold());
+    }
+  }
+
+  /** Records a peer's opinions, and returns whether they may change a decision. */
+  private boolean onOpinions(Peer peer, Opinions opinions, long now) {
+    boolean isNews =
+        !opinions.accused().equals(peer.opinions.accused())
+            || opinions.revoked().size() > peer.opinions.revoked().size();
+    peer.opinions = opinions;
+    suspicions.remember(peer.id, opinions.late(), now);
+    for (Vote vote : opinions.revoked()) {
+      if (vote.member().equals(voters.self())) {
+        holder.onRevoked(now);
+      } else {
+        revocations.onVote(peer, vote, now);
+      }
+    }
+    return isNews;
+  }
+
+  private boolean isWaitingForResponses(long now) {
+    return takeovers.isAnyWaiting() || holder.lastCallAt() - now < 2 * IDLE_TICK_MILLIS;
+  }
+
+  private void tickWithin(long delayMillis) {
+    long at = clock.now() + delayMillis;
+    if (at < tickAt) {
+      timer.cancel();
+      tickAt = at;
+      timer = timers.schedule(Duration.ofMillis(delayMillis), this::tick);
+    }
+  }
+
+  private void tick() {
+    long now = clock.now();
+    long delay = Math.max(0, now - tickAt);
+    tickAt = FOREVER;
+    // The next timer is set first, so that an exception from leased work cannot end the protocol.
+    tickWithin(IDLE_TICK_MILLIS);
+    boolean wasPaused = delay >= Holder.PAUSE_MILLIS;
+    boolean suspended = clock.detectSuspension(() -> holder.onSuspension(now));
+    starvation.update(voters.electorate(), delay, now);
+    long deadline = holder.update(wasPaused, starvation.current(), now);
+    boolean isNews = !holder.isRevoked() && judge(now);
+    boolean needsToken =
+        takeovers.isAnyWaiting()
+            && holder.isHeld()
+            && revocations.haveAllStopped()
+            && takeovers.proceed(now);
+    boolean urgent = needsToken || suspended || (wasPaused && isWaitingForResponses(now));
+    if (urgent || isNews || now >= roundAt) {
+      sendRound(urgent, now);
+    }
+    boolean alert = suspicions.isAnyLinkLate() || !revocations.haveAllStopped() || deadline <= now;
+    long next = alert ? Math.min(roundAt, now + ALERT_TICK_MILLIS) : roundAt;
+    tickWithin(Math.max(0, (deadline > now ? Math.min(next, deadline) : next) - clock.now()));
+  }
+
+  /** Accuses, revokes and downs members, and returns whether the others should hear of it now. */
+  private boolean judge(long now) {
+    boolean accuses = suspicions.update(starvation, now);
+    for (Peer peer : suspicions.convicted(now)) {
+      revocations.revoke(peer.id, now);
+    }
+    revocations.update(peer -> suspicions.isWitness(peer, now), now);
+    boolean revokes = revocations.takeNews();
+    return accuses || revokes;
+  }
+
+  private void sendRound(boolean urgent, long now) {
+    roundAt = now + terms.interval(voters.size());
+    Opinions opinions = opinions(now);
+    boolean padded = heartbeats.takePadding(suspicions.isAnyLinkLate(), now);
+    for (Peer peer : voters.peers()) {
+      if (peer.isEarlierRelease) {
+        requestConfirmation(peer, now);
+      } else {
+        boolean isNew = !peer.confirmation.wasReceived();
+        heartbeats.send(peer, opinions, takeovers.highestToken(), urgent || isNew, padded, now);
+      }
+    }
+  }
+
+  private void requestConfirmation(Peer peer, long sentAt) {
+    long hold = heartbeats.requestedHold();
+    long token = takeovers.highestToken();
+    environment.requestConfirmation(
+        peer.id,
+        hold,
+        confirms -> {
+          long now = clock.now();
+          peer.link.onHeard(now);
+          // An earlier release stores no tokens, so only the wall clocks order them.
+          peer.token = Math.max(peer.token, token);
+          // A refusal can also mean that the member does not know of this node's join.
+          if (confirms || !voters.isJoining()) {
+            onEcho(peer, new Echo(sentAt, 0, confirms ? hold : 0, 0), now);
+          }
+          if (isWaitingForResponses(now)) {
+            tickWithin(REACTION_MILLIS);
+          }
+        });
+  }
+
+  private Opinions opinions(long now) {
+    return suspicions.opinions(revocations.votes(now));
+  }
+}

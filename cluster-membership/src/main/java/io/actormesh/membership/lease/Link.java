@@ -1,0 +1,72 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+/** This node's own observations of the round trips to one member. */
+final class Link {
+
+  private final long createdAt;
+  private long heardAt;
+  private long echoedAt = NEVER;
+  private long roundTrip;
+  private long suspectedSince = FOREVER;
+
+  /** Whether the member's responses were late at the last check. */
+  boolean late;
+
+  /** The last time at which this node did not hear the member. */
+  long unheardAt = NEVER;
+
+  /** Whether the member's port refused the latest connection since its responses became late. */
+  boolean refused;
+
+  /** The time from which the port may be tested again. */
+  long nextProbeAt = NEVER;
+
+  Link(long now) {
+    this.createdAt = now;
+    this.heardAt = now;
+  }
+
+  void onHeard(long now) {
+    heardAt = now;
+  }
+
+  /** Records the response to a request, which waited for {@code delay} on the member. */
+  void onEcho(long sentAt, long delay, long now) {
+    if (sentAt >= echoedAt) {
+      echoedAt = sentAt;
+      roundTrip = now - sentAt - delay;
+    }
+  }
+
+  /** Records whether Pekko's failure detector on this node suspects the member. */
+  void setSuspected(boolean suspected, long now) {
+    suspectedSince = suspected ? Math.min(suspectedSince, now) : FOREVER;
+  }
+
+  /** Returns how long Pekko has suspected the member, or a negative value if it does not. */
+  long suspectedFor(long now) {
+    return now - suspectedSince;
+  }
+
+  /** Returns the time at which this node sent the latest request that got a response. */
+  long echoedAt() {
+    return echoedAt;
+  }
+
+  /** Returns the age of the latest request that got a response. */
+  long age(long now) {
+    return now - Math.max(createdAt, echoedAt);
+  }
+
+  long roundTrip() {
+    return roundTrip;
+  }
+
+  /** Returns the time since the member's latest message. */
+  long silence(long now) {
+    return now - heardAt;
+  }
+}

@@ -1,0 +1,97 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
+import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
+import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import org.jspecify.annotations.Nullable;
+
+/** The state that this node keeps about another member. Times are those of {@link LeaseClock}. */
+final class Peer {
+
+  /** The allowance for clocks that run at different rates is this fraction of a hold time. */
+  private static final long DRIFT_DIVISOR = 100;
+
+  /** The allowance for a holder's timer that fires late. */
+  private static final long TIMER_MILLIS = 100;
+
+  final NodeId id;
+  final boolean isEarlierRelease;
+  final Confirmation confirmation = new Confirmation();
+  final Link link;
+
+  /** The member in the latest view that contained it. */
+  Member member;
+
+  /** The peer's latest opinions. */
+  Opinions opinions = Opinions.NONE;
+
+  /** The highest fencing token that the peer has reported. */
+  long token;
+
+  /** Whether this node has revoked the peer. */
+  boolean revoked;
+
+  /** The time since which gossip has shown the peer as unreachable or down without a break. */
+  long shunnedSince = LeaseClock.FOREVER;
+
+  private @Nullable Request request;
+  private long requestedAt = NEVER;
+  private long grantedUntil = NEVER;
+
+  Peer(Member member, long now) {
+    this.id = member.id();
+    this.member = member;
+    this.isEarlierRelease = !member.roles().contains(LeaseProtocol.ROLE);
+    this.link = new Link(now);
+  }
+
+  MemberStatus status() {
+    return member.status();
+  }
+
+  boolean isJoining() {
+    return status() == MemberStatus.JOINING || status() == MemberStatus.WEAKLY_UP;
+  }
+
+  /** Records a request, and returns false if a later one has already arrived. */
+  boolean onRequest(Request next, long now) {
+    if (request != null && next.sentAt() < request.sentAt()) {
+      return false;
+    }
+    request = next;
+    requestedAt = now;
+    return true;
+  }
+
+  /** Returns the peer's start time on its wall clock, or 0 if it has sent no heartbeat. */
+  long startedAt() {
+    return request == null ? 0 : request.startedAt();
+  }
+
+  @Nullable Request request() {
+    return request;
+  }
+
+  /** Returns the response to the peer's latest request, and records the confirmation in it. */
+  Echo respond(Request latest, long hold, long extension, long now) {
+    if (hold > 0) {
+      grant(requestedAt, hold);
+    }
+    return new Echo(latest.sentAt(), now - requestedAt, hold, extension);
+  }
+
+  /** Records a confirmation of a request that arrived at the given time. */
+  void grant(long arrivedAt, long hold) {
+    grantedUntil = Math.max(grantedUntil, arrivedAt + hold + hold / DRIFT_DIVISOR + TIMER_MILLIS);
+  }
+
+  /** Returns the time at which all confirmations that this node gave the peer have expired. */
+  long grantedUntil() {
+    return grantedUntil;
+  }
+}

@@ -1,0 +1,114 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
+
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.Electorate.Stance;
+import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The votes on one member that this node will never confirm again. */
+final class Revocation {
+
+  private record Ballot(long expiresAt, boolean counts) {
+
+    Stance stance(long time) {
+      if (expiresAt > time) {
+        return Stance.AGAINST;
+      }
+      return counts ? Stance.FOR : Stance.ABSTAINS;
+    }
+  }
+
+  private static final Ballot MISSING = new Ballot(FOREVER, false);
+
+  final NodeId member;
+
+  /** Whether the member's lease has ended, so that its work may start elsewhere. */
+  boolean stopped;
+
+  /** The time at which this node found that the member may be downed. */
+  long decidedAt = FOREVER;
+
+  boolean downed;
+
+  /** The last time at which the member was in the view, or a peer was waiting for its lease. */
+  long neededAt;
+
+  private final Map<NodeId, Ballot> ballots = new HashMap<>();
+  private @Nullable Peer subject;
+
+  /** The last view in which the member was not down. It cannot have seen a later one. */
+  private @Nullable Electorate electorate;
+
+  Revocation(NodeId member, long now) {
+    this.member = member;
+    this.neededAt = now;
+  }
+
+  /** Records a view that contains the member. */
+  void onSeen(Peer peer, Electorate current) {
+    peer.revoked = true;
+    subject = peer;
+    if (electorate == null || peer.status() != MemberStatus.DOWN) {
+      electorate = current;
+    }
+  }
+
+  @Nullable Peer subject() {
+    return subject;
+  }
+
+  void add(NodeId voter, long expiresAt, boolean counts) {
+    ballots.merge(
+        voter,
+        new Ballot(expiresAt, counts),
+        (first, next) ->
+            new Ballot(Math.min(first.expiresAt(), expiresAt), first.counts() || counts));
+  }
+
+  /**
+   * Returns this node's vote.
+   *
+   * @param established whether no member can still excuse this node as a new voter
+   */
+  Vote vote(boolean established, long now) {
+    Ballot own = ownBallot(established);
+    return new Vote(member, Math.max(0, own.expiresAt() - now), own.counts(), stopped);
+  }
+
+  private Ballot ownBallot(boolean established) {
+    Request request = subject == null ? null : subject.request();
+    return new Ballot(
+        subject == null ? NEVER : subject.grantedUntil(),
+        established || (request != null && request.confirmed()));
+  }
+
+  /** Returns whether the votes prove that the member has no majority from the given time on. */
+  boolean hasExpired(boolean established, long time) {
+    return subject != null
+        && electorate != null
+        && electorate.removes(
+            subject, ownBallot(established).stance(time), peer -> ballot(peer).stance(time));
+  }
+
+  /**
+   * Returns whether the confirmations of all remaining members have expired. That must do if the
+   * member was removed without a majority, as when the lower of two nodes restarts at its address.
+   */
+  boolean hasExpiredOnAll(Electorate remaining, long time) {
+    return ownBallot(true).expiresAt() <= time
+        && remaining.peers().stream()
+            .filter(peer -> peer.status() == MemberStatus.UP)
+            .allMatch(peer -> ballot(peer).expiresAt() <= time);
+  }
+
+  private Ballot ballot(Peer voter) {
+    return ballots.getOrDefault(voter.id, MISSING);
+  }
+}

@@ -1,0 +1,200 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The members that this node will never confirm again. It downs each of them once a majority has
+ * done the same, and tracks when their leases end. A member that something else has downed is
+ * revoked too, so the guarantee does not depend on who removes a node.
+ */
+final class Revocations {
+
+  /** The time for which a former member is remembered, for peers that are still waiting for it. */
+  private static final long MEMORY_MILLIS = 600_000;
+
+  /** The time after which a node downs a member although a node with a lower address should. */
+  private static final long TAKEOVER_MILLIS = 2_000;
+
+  /** The time for a suspicion to reach a member of an earlier release through gossip. */
+  private static final long GOSSIP_MILLIS = 2_000;
+
+  /** The time for which a vote is repeated after the last sign that someone needs it. */
+  private static final long REPEAT_MILLIS = 3_000;
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final LeaseEnvironment environment;
+  private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
+  private boolean hasNews;
+
+  Revocations(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.environment = environment;
+  }
+
+  /** Refuses all further confirmations to a member. */
+  Revocation revoke(NodeId member, long now) {
+    Revocation revocation = all.get(member);
+    if (revocation == null) {
+      revocation = new Revocation(member, now);
+      all.put(member, revocation);
+      hasNews = true;
+      Peer peer = voters.peer(member);
+      if (peer != null) {
+        revocation.onSeen(peer, voters.electorate());
+        if (voters.hasEarlierRelease()) {
+          // An earlier release would confirm the member again if it became reachable.
+          environment.markUnreachable(member);
+        }
+      }
+    }
+    return revocation;
+  }
+
+  /**
+   * Revokes the members that Pekko has removed or is about to remove.
+   *
+   * @param previous the voters of the view that still contained the departed members
+   */
+  void onView(List<Peer> departed, Electorate previous, long now) {
+    for (Peer peer : departed) {
+      if (!peer.revoked) {
+        // Pekko removes a reachable exiting member only after it has reported that it is done.
+        boolean left =
+            peer.status() == MemberStatus.EXITING && previous.selfStatus() == MemberStatus.UP;
+        Revocation revocation = all.computeIfAbsent(peer.id, id -> new Revocation(id, now));
+        revocation.onSeen(peer, previous);
+        revocation.stopped |= left;
+        hasNews |= !left;
+      }
+    }
+    for (Peer peer : voters.peers()) {
+      boolean removable =
+          peer.status() == MemberStatus.DOWN
+              || (peer.status() == MemberStatus.EXITING && !peer.member.reachable());
+      if (removable || all.containsKey(peer.id)) {
+        revoke(peer.id, now).onSeen(peer, voters.electorate());
+      }
+    }
+  }
+
+  /** Records a peer's vote. A revocation is final, so this node follows it. */
+  void onVote(Peer voter, Vote vote, long now) {
+    Revocation revocation = revoke(vote.member(), now);
+    revocation.add(voter.id, now + vote.expiresIn(), vote.counts());
+    revocation.stopped |= vote.stopped();
+    if (!vote.stopped()) {
+      revocation.neededAt = now;
+    }
+  }
+
+  /**
+   * Counts the votes, and downs the members that have lost.
+   *
+   * @param isHeard tests whether this node currently hears a member
+   */
+  void update(Predicate<Peer> isHeard, long now) {
+    all.values()
+        .removeIf(revocation -> revocation.stopped && now - revocation.neededAt > MEMORY_MILLIS);
+    boolean established = voters.isEstablished(now);
+    for (Revocation revocation : all.values()) {
+      Peer peer = voters.peer(revocation.member);
+      if (!revocation.stopped) {
+        addVotesOfEarlierReleases(revocation, isHeard, now);
+        revocation.stopped =
+            revocation.hasExpired(established, now)
+                || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), now));
+      }
+      if (peer != null) {
+        revocation.neededAt = now;
+        downIfDue(revocation, peer, isHeard, now);
+      }
+    }
+  }
+
+  /**
+   * A member of an earlier release does not vote. It refuses confirmations while gossip shows the
+   * subject as unreachable or down, which is as much as its own removals rely on.
+   */
+  private void addVotesOfEarlierReleases(Revocation revocation, Predicate<Peer> isHeard, long now) {
+    if (!voters.hasEarlierRelease()) {
+      return;
+    }
+    Peer subject = revocation.subject();
+    Request request = subject == null ? null : subject.request();
+    long hold = request == null ? terms.holdOfEarlierReleases() : request.hold();
+    long since = subject == null ? FOREVER : subject.shunnedSince;
+    if (voters.peer(revocation.member) == null) {
+      since = Math.min(since, now);
+    }
+    for (Peer peer : voters.peers()) {
+      if (peer.isEarlierRelease && since < FOREVER && isHeard.test(peer)) {
+        revocation.add(peer.id, Math.max(since, peer.link.unheardAt) + GOSSIP_MILLIS + hold, true);
+      }
+    }
+  }
+
+  private void downIfDue(Revocation revocation, Peer peer, Predicate<Peer> isHeard, long now) {
+    if (revocation.downed) {
+      return;
+    }
+    // An earlier release starts the work of a removed member without waiting for its lease.
+    long lead = voters.hasEarlierRelease() ? 0 : terms.downingLead();
+    if (revocation.decidedAt == FOREVER
+        && (revocation.stopped || revocation.hasExpired(voters.isEstablished(now), now + lead))) {
+      revocation.decidedAt = now;
+    }
+    // Concurrent changes would delay the convergence of gossip, so one node goes first.
+    boolean isFirst =
+        voters.electorate().predecessors().stream()
+            .noneMatch(other -> !other.isEarlierRelease && isHeard.test(other));
+    if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
+      revocation.downed = true;
+      if (peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING) {
+        environment.warn(
+            "Removing node "
+                + peer.id
+                + ": a majority of the nodes has revoked its lease, because "
+                + (peer.link.refused
+                    ? "its port refuses connections"
+                    : "it cannot exchange messages with all other nodes"));
+      }
+      environment.down(peer.id);
+      environment.markUnreachable(peer.id);
+    }
+  }
+
+  /** Returns the votes that a peer may still need. */
+  List<Vote> votes(long now) {
+    List<Vote> votes = new ArrayList<>();
+    for (Revocation revocation : all.values()) {
+      if (!revocation.stopped || now - revocation.neededAt < REPEAT_MILLIS) {
+        votes.add(revocation.vote(voters.isEstablished(now), now));
+      }
+    }
+    return votes;
+  }
+
+  /** Returns whether the leases of all revoked members have ended. */
+  boolean haveAllStopped() {
+    return all.isEmpty() || all.values().stream().allMatch(revocation -> revocation.stopped);
+  }
+
+  /** Returns whether a member has been revoked since the last call. */
+  boolean takeNews() {
+    boolean news = hasNews;
+    hasNews = false;
+    return news;
+  }
+}

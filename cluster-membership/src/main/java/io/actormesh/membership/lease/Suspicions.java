@@ -1,0 +1,193 @@
+package io.actormesh.membership.lease;
+
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.Electorate.Stance;
+import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
+import io.actormesh.membership.lease.LeaseHeartbeat.Request;
+import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
+import io.actormesh.membership.lease.Nomination.Candidate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which members to remove. A node reports its own bad links, and accuses the members that
+ * {@link Nomination} selects from all reports. An accusation has no effect until a majority shares
+ * it, and ends when its cause does. A wrong decision costs a node, but never runs work twice.
+ */
+final class Suspicions {
+
+  private static final long PROBE_INTERVAL_MILLIS = 2_000;
+
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final LeaseEnvironment environment;
+  private final LinkHistory history = new LinkHistory();
+  private List<NodeId> late = List.of();
+  private List<NodeId> broken = List.of();
+  private Set<NodeId> accused = Set.of();
+  private boolean anyReported;
+  private long unheardAfter;
+
+  Suspicions(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.environment = environment;
+  }
+
+  /** Reviews all links, and returns whether this node has made a new accusation. */
+  boolean update(Starvation starvation, long now) {
+    long extension = starvation.current();
+    unheardAfter = terms.lateAfter(voters.size()) + starvation.measured();
+    late = new ArrayList<>();
+    broken = new ArrayList<>();
+    anyReported = false;
+    boolean anyBroken = false;
+    Set<NodeId> next = new LinkedHashSet<>();
+    for (Peer peer : voters.peers()) {
+      review(peer, extension, now);
+      if (isWitness(peer, now)) {
+        anyReported |= !peer.opinions.late().isEmpty();
+        anyBroken |= !peer.opinions.broken().isEmpty();
+      }
+      if (isCandidate(peer)
+          && peer.link.refused
+          && now >= peer.grantedUntil() - terms.downingLead()) {
+        next.add(peer.id);
+      }
+    }
+    remember(voters.self(), late, now);
+    history.forgetOld(now);
+    if (voters.isCountBased() && (anyBroken || !broken.isEmpty())) {
+      next.addAll(nominate(now));
+      next.remove(voters.self());
+    }
+    boolean isNews = !accused.containsAll(next);
+    accused = next;
+    return isNews;
+  }
+
+  /** Records the late links that a member reports. */
+  void remember(NodeId observer, List<NodeId> subjects, long now) {
+    subjects.forEach(subject -> history.add(observer, subject, now));
+  }
+
+  private void review(Peer peer, long extension, long now) {
+    Link link = peer.link;
+    long suspectedFor = link.suspectedFor(now);
+    link.late =
+        isCandidate(peer)
+            && (link.age(now) > terms.lateAfter(voters.size()) + extension || suspectedFor >= 0);
+    if (link.late) {
+      late.add(peer.id);
+      if (link.age(now) > terms.brokenAfter(voters.size()) + extension
+          || suspectedFor > terms.stableAfter() + extension) {
+        broken.add(peer.id);
+      }
+    }
+    link.unheardAt = isWitness(peer, now) ? link.unheardAt : now;
+    probe(peer, now);
+  }
+
+  /** Tests a silent holder's port, which still accepts connections if the holder is only slow. */
+  private void probe(Peer peer, long now) {
+    Link link = peer.link;
+    Request request = peer.request();
+    if (link.silence(now) <= terms.lateAfter(voters.size())) {
+      link.refused = false;
+    } else if (isCandidate(peer) && request != null && request.early() && now >= link.nextProbeAt) {
+      link.nextProbeAt = now + PROBE_INTERVAL_MILLIS;
+      environment.probePort(peer.id, refused -> link.refused = refused);
+    }
+  }
+
+  private List<NodeId> nominate(long now) {
+    Nomination nomination = new Nomination();
+    nomination.add(
+        new Candidate(
+            voters.self(),
+            voters.isJoining(),
+            false,
+            history.count(voters.self()),
+            voters.startedAt()));
+    for (Peer peer : voters.peers()) {
+      if (isCandidate(peer)) {
+        nomination.add(
+            new Candidate(
+                peer.id,
+                peer.isJoining(),
+                peer.link.late,
+                history.count(peer.id),
+                peer.startedAt()));
+      }
+    }
+    nomination.report(voters.self(), late, broken);
+    for (Peer peer : voters.peers()) {
+      if (isWitness(peer, now)) {
+        nomination.report(peer.id, peer.opinions.late(), peer.opinions.broken());
+      }
+    }
+    return nomination.select();
+  }
+
+  /** Returns the members that a majority accuses. */
+  List<Peer> convicted(long now) {
+    Map<NodeId, Set<Peer>> accusers = new HashMap<>();
+    accused.forEach(id -> accusers.put(id, new HashSet<>()));
+    for (Peer peer : voters.peers()) {
+      if (isWitness(peer, now)) {
+        accusations(peer)
+            .forEach(id -> accusers.computeIfAbsent(id, none -> new HashSet<>()).add(peer));
+      }
+    }
+    List<Peer> convicted = new ArrayList<>();
+    for (Peer subject : accusers.isEmpty() ? List.<Peer>of() : voters.peers()) {
+      Set<Peer> group = accusers.get(subject.id);
+      Stance own = Stance.of(accused.contains(subject.id));
+      if (group != null
+          && !subject.revoked
+          && voters.electorate().removes(subject, own, peer -> Stance.of(group.contains(peer)))) {
+        convicted.add(subject);
+      }
+    }
+    return convicted;
+  }
+
+  /** A member of an earlier release states no opinions, but follows the suspicions in gossip. */
+  private List<NodeId> accusations(Peer peer) {
+    if (!peer.isEarlierRelease) {
+      return peer.opinions.accused();
+    }
+    return voters.peers().stream()
+        .filter(subject -> accused.contains(subject.id) && !subject.member.reachable())
+        .filter(subject -> !subject.link.refused || broken.contains(subject.id))
+        .map(subject -> subject.id)
+        .toList();
+  }
+
+  private static boolean isCandidate(Peer peer) {
+    return !peer.revoked && peer.status() != MemberStatus.EXITING;
+  }
+
+  /** Returns whether a member's latest opinions are recent enough to count. */
+  boolean isWitness(Peer peer, long now) {
+    return isCandidate(peer) && peer.link.silence(now) <= unheardAfter;
+  }
+
+  /** Returns whether this node or a member that it hears has a late link. */
+  boolean isAnyLinkLate() {
+    return anyReported || !late.isEmpty();
+  }
+
+  /** Returns this node's opinions, or {@link Opinions#NONE} if it knows of no fault. */
+  Opinions opinions(List<Vote> votes) {
+    return late.isEmpty() && accused.isEmpty() && votes.isEmpty()
+        ? Opinions.NONE
+        : new Opinions(late, broken, List.copyOf(accused), votes);
+  }
+}

@@ -1,0 +1,146 @@
+package io.actormesh.membership.lease;
+
+import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.quorum.Majority;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The peers and the electorate of this node's latest membership view. */
+final class Voters {
+
+  private static final Comparator<Peer> ORDER =
+      Comparator.comparing((Peer peer) -> peer.id, Majority.NODES);
+
+  private final NodeId self;
+  private final long startedAt;
+  private final Majority majority;
+  private final LeaseTerms terms;
+  private final Map<NodeId, Peer> byId = new HashMap<>();
+  private MembershipView view;
+  private Electorate electorate;
+  private boolean hasEarlierRelease;
+  private long upSince = FOREVER;
+
+  Voters(NodeId self, long startedAt, Majority majority, LeaseTerms terms) {
+    this.self = self;
+    this.startedAt = startedAt;
+    this.majority = majority;
+    this.terms = terms;
+    this.view = MembershipView.empty(self);
+    this.electorate = new Electorate(majority, self, MemberStatus.JOINING, List.of());
+  }
+
+  /** Applies a view that contains this node, and returns the peers that it no longer contains. */
+  List<Peer> update(MembershipView next, MemberStatus selfStatus, long now) {
+    view = next;
+    List<Peer> peers = new ArrayList<>();
+    List<Peer> departed = new ArrayList<>();
+    for (Peer peer : peers()) {
+      (next.member(peer.id).isPresent() ? peers : departed).add(peer);
+    }
+    departed.forEach(peer -> byId.remove(peer.id));
+    int known = peers.size();
+    for (Member member : next.members()) {
+      if (!member.id().equals(self)) {
+        Peer peer = byId.get(member.id());
+        if (peer == null) {
+          peer = add(member, now);
+          peers.add(peer);
+        }
+        refresh(peer, member, now);
+      }
+    }
+    if (peers.size() > known) {
+      peers.sort(ORDER);
+    }
+    electorate = new Electorate(majority, self, selfStatus, peers);
+    hasEarlierRelease = peers.stream().anyMatch(peer -> peer.isEarlierRelease);
+    upSince = selfStatus == MemberStatus.UP ? Math.min(upSince, now) : upSince;
+    return departed;
+  }
+
+  private Peer add(Member member, long now) {
+    Peer peer = new Peer(member, now);
+    byId.put(peer.id, peer);
+    // Once this node is up, no member moves to up before this node has seen it join.
+    if (peer.isJoining() && upSince <= now) {
+      long excuse = terms.removalTime();
+      peer.confirmation.excuse(now, excuse, terms.untilLastCall(excuse, size()));
+    }
+    return peer;
+  }
+
+  private void refresh(Peer peer, Member member, long now) {
+    peer.member = member;
+    boolean shunned = !member.reachable() || member.status() == MemberStatus.DOWN;
+    peer.shunnedSince = shunned ? Math.min(peer.shunnedSince, now) : FOREVER;
+    peer.link.setSuspected(view.unreachableFor(peer.id).contains(self), now);
+  }
+
+  NodeId self() {
+    return self;
+  }
+
+  /** Returns this node's start time on its wall clock. */
+  long startedAt() {
+    return startedAt;
+  }
+
+  @Nullable Peer peer(NodeId id) {
+    return byId.get(id);
+  }
+
+  /** Returns the other members, from the lowest address to the highest. */
+  List<Peer> peers() {
+    return electorate.peers();
+  }
+
+  Electorate electorate() {
+    return electorate;
+  }
+
+  int size() {
+    return electorate.size();
+  }
+
+  /** Returns whether this node has been a member. */
+  boolean hasJoined() {
+    return view.selfMember().isPresent();
+  }
+
+  /** Returns whether this node has yet to move to up. */
+  boolean isJoining() {
+    MemberStatus own = electorate.selfStatus();
+    return own == MemberStatus.JOINING || own == MemberStatus.WEAKLY_UP;
+  }
+
+  /** Returns whether the strategy lets a majority remove members. */
+  boolean isCountBased() {
+    return majority.isCountBased();
+  }
+
+  boolean hasEarlierRelease() {
+    return hasEarlierRelease;
+  }
+
+  /** Returns whether every member that excused this node as a new voter has stopped doing so. */
+  boolean isEstablished(long now) {
+    return now - upSince > terms.removalTime() * 51 / 50;
+  }
+
+  /** Returns whether a member that has not been revoked suspects the peer. */
+  boolean isSuspected(Peer peer) {
+    return view.unreachableFor(peer.id).stream()
+        .map(byId::get)
+        .anyMatch(observer -> observer == null || !observer.revoked);
+  }
+}

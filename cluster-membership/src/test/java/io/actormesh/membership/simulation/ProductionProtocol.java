@@ -1,0 +1,160 @@
+package io.actormesh.membership.simulation;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseEnvironment;
+import io.actormesh.membership.lease.LeaseHeartbeat;
+import io.actormesh.membership.lease.LeaseProtocol;
+import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.lease.LeasedWork;
+import io.actormesh.membership.quorum.Majority;
+import io.actormesh.membership.simulation.EarlierRelease.ConfirmationReply;
+import io.actormesh.membership.simulation.EarlierRelease.ConfirmationRequest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Runs the production classes of the lease protocol in a simulated process. */
+class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
+
+  /** The terms of the standard cluster profile. */
+  static final LeaseTerms TERMS = new LeaseTerms(5_000, 7_000, 10_000, true);
+
+  static final Majority KEEP_MAJORITY =
+      Majority.of(ConfigFactory.parseString("active-strategy = keep-majority"));
+
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
+
+  final Host host;
+  final LeaseProtocol protocol;
+  private final Map<Long, Consumer<Boolean>> requests = new HashMap<>();
+  private long lastRequest;
+
+  ProductionProtocol(Host host) {
+    this(host, KEEP_MAJORITY);
+  }
+
+  ProductionProtocol(Host host, Majority majority) {
+    this.host = host;
+    this.protocol = new LeaseProtocol(host.self(), majority, TERMS, host.timers(), this);
+    protocol.add(this);
+  }
+
+  @Override
+  public void onView(MembershipView view) {
+    protocol.onView(view);
+  }
+
+  @Override
+  public void onMessage(NodeId from, Object message) {
+    if (message instanceof LeaseHeartbeat heartbeat) {
+      protocol.onHeartbeat(heartbeat);
+    } else if (message instanceof ConfirmationRequest request) {
+      boolean confirmed = protocol.confirmEarlierRelease(request.member());
+      host.send(from, new ConfirmationReply(request.id(), confirmed), false);
+    } else if (message instanceof ConfirmationReply reply && requests.containsKey(reply.id())) {
+      requests.remove(reply.id()).accept(reply.confirmed());
+    }
+  }
+
+  @Override
+  public boolean mayStartCall() {
+    return protocol.isHeld();
+  }
+
+  @Override
+  public void beforeStart(Runnable start) {
+    protocol.whenFormerMembersStopped(start);
+  }
+
+  @Override
+  public long failureDetectorExtensionMillis() {
+    return protocol.extensionMillis();
+  }
+
+  @Override
+  public long resolverStableAfterMillis() {
+    return TERMS.backstopAfter();
+  }
+
+  @Override
+  public long resolverDownAllWhenUnstableMillis() {
+    return 0;
+  }
+
+  @Override
+  public Set<String> roles() {
+    return Set.of(LeaseProtocol.ROLE);
+  }
+
+  @Override
+  public boolean joinRequiresAllMembers() {
+    return true;
+  }
+
+  @Override
+  public void send(NodeId member, LeaseHeartbeat heartbeat) {
+    host.send(member, heartbeat, heartbeat.padding() != null);
+  }
+
+  @Override
+  public void requestConfirmation(NodeId member, long holdMillis, Consumer<Boolean> confirms) {
+    long id = ++lastRequest;
+    requests.put(id, confirms);
+    host.timers().schedule(REPLY_TIMEOUT, () -> requests.remove(id));
+    host.send(member, new ConfirmationRequest(id, host.self(), holdMillis), false);
+  }
+
+  @Override
+  public void probePort(NodeId member, Consumer<Boolean> refused) {
+    host.probePort(member, refused);
+  }
+
+  @Override
+  public void down(NodeId member) {
+    host.down(member);
+  }
+
+  @Override
+  public void markUnreachable(NodeId member) {
+    host.terminate(member);
+  }
+
+  @Override
+  public void halt() {
+    host.halt();
+  }
+
+  @Override
+  public long wallMillis() {
+    return host.wallMillis();
+  }
+
+  @Override
+  public void warn(String message) {
+    host.trace(message);
+  }
+
+  @Override
+  public boolean isFenced() {
+    return false;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return host.isWorkRunning();
+  }
+
+  @Override
+  public void stop() {
+    host.stopWork(Duration.ZERO);
+  }
+
+  @Override
+  public void resume() {
+    host.resumeWork();
+  }
+}

@@ -1,0 +1,137 @@
+package io.actormesh.testkit;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Tests that a node which is cut off stops its actors although every log statement blocks. */
+@MeshTest(nodes = 3)
+@Tag("extended")
+class BlockedLogTest {
+
+  sealed interface Command {}
+
+  record Locate(String id, ActorRef<Integer> replyTo) implements Command {}
+
+  private record Running(int node, String name) {}
+
+  private static final ServiceContract<Command> SINGLE =
+      ServiceContract.of("single", Command.class);
+  private static final ServiceContract<Command> KEYED = ServiceContract.of("keyed", Command.class);
+  private static final Set<Running> RUNNING = ConcurrentHashMap.newKeySet();
+
+  @EachNode
+  static void node(MeshNodeBuilder node, int index) {
+    node.host(SINGLE, Placement.single(), () -> actor(new Running(index, "single")))
+        .host(KEYED, Placement.keyed("id"), id -> actor(new Running(index, id)));
+  }
+
+  private static Behavior<Command> actor(Running self) {
+    RUNNING.add(self);
+    return Behaviors.receive(Command.class)
+        .onMessage(
+            Locate.class,
+            locate -> {
+              locate.replyTo().tell(self.node());
+              return Behaviors.same();
+            })
+        .onSignal(
+            PostStop.class,
+            stop -> {
+              RUNNING.remove(self);
+              return Behaviors.same();
+            })
+        .build();
+  }
+
+  @Test
+  void isolatedNodeStopsItsSingletonAndEntitiesAndTerminates(MeshCluster mesh) throws Exception {
+    mesh.awaitVisible("single", 1);
+    int owner = locate(mesh.client(SINGLE), "");
+    await().atMost(30, SECONDS).until(() -> startEntities(mesh, owner));
+    MeshNode isolated = mesh.node(owner);
+
+    try (BlockedOutput output = new BlockedOutput()) {
+      mesh.network().isolate(isolated);
+
+      await().atMost(30, SECONDS).untilAsserted(() -> assertThat(runningOn(owner)).isEmpty());
+      await().atMost(30, SECONDS).until(() -> RUNNING.stream().anyMatch(BlockedLogTest::isSingle));
+      assertThat(isolated.whenTerminated()).succeedsWithin(40, SECONDS);
+      assertThat(output.blocked.getCount()).isZero();
+    }
+  }
+
+  /** Calls 20 keys, and returns whether the given node runs any of them. */
+  private static boolean startEntities(MeshCluster mesh, int node) throws Exception {
+    boolean found = false;
+    for (int key = 0; key < 20; key++) {
+      found |= locate(mesh.client(KEYED), "key-" + key) == node;
+    }
+    return found;
+  }
+
+  private static int locate(ServiceClient<Command> client, String id) throws Exception {
+    return client
+        .<Integer>ask(replyTo -> new Locate(id, replyTo))
+        .toCompletableFuture()
+        .get(25, SECONDS);
+  }
+
+  private static boolean isSingle(Running actor) {
+    return actor.name().equals("single");
+  }
+
+  private static List<Running> runningOn(int node) {
+    return RUNNING.stream().filter(actor -> actor.node() == node).toList();
+  }
+
+  /** An appender of the root logger that blocks its callers until it is closed. */
+  private static final class BlockedOutput extends UnsynchronizedAppenderBase<ILoggingEvent>
+      implements AutoCloseable {
+
+    private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    private final CountDownLatch blocked = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    BlockedOutput() {
+      start();
+      root.addAppender(this);
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+      blocked.countDown();
+      try {
+        closed.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    @Override
+    public void close() {
+      root.detachAppender(this);
+      closed.countDown();
+    }
+  }
+}
