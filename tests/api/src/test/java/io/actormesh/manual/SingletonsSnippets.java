@@ -2,6 +2,7 @@ package io.actormesh.manual;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,6 +26,15 @@ final class SingletonsSnippets {
     static Behavior<Command> create() {
       return Behaviors.ignore();
     }
+
+    static Behavior<Command> create(long fencingToken) {
+      return Behaviors.ignore();
+    }
+  }
+
+  static void hostWithToken(MeshNodeBuilder builder) {
+    builder.hostWith(
+        Sequence.CONTRACT, Placement.single(), clients -> Sequence.create(clients.fencingToken()));
   }
 
   static CompletionStage<Long> startAndCall() {

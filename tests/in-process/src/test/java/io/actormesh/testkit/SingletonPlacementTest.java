@@ -44,7 +44,8 @@ class SingletonPlacementTest {
   @EachNode
   static void node(MeshNodeBuilder node, int index) {
     if (index != CALLER) {
-      node.host(Till.CONTRACT, Placement.single(), () -> Till.create(index));
+      node.hostWith(
+          Till.CONTRACT, Placement.single(), clients -> Till.create(index, clients.fencingToken()));
     }
   }
 
@@ -99,6 +100,7 @@ class SingletonPlacementTest {
     CompletableFuture.allOf(loops.toArray(CompletableFuture[]::new)).get(25, SECONDS);
     assertThat(failures).isEmpty();
     assertThat(totals).extracting(Till.Total::place).contains(before.place()).hasSizeGreaterThan(1);
+    assertThat(payAndWait(mesh).token()).isGreaterThan(before.token());
     Till.assertNoOverlap();
   }
 
@@ -139,6 +141,7 @@ class SingletonPlacementTest {
     assertThat(List.of(late, tooMany)).allMatch(each -> each.started() == Started.NO);
     for (CompletableFuture<Till.Total> each : waiting) {
       assertThat(each.get(25, SECONDS).incarnation()).isNotEqualTo(before.incarnation());
+      assertThat(each.get(25, SECONDS).token()).isGreaterThan(before.token());
     }
     Till.assertNoOverlap();
   }
@@ -158,17 +161,24 @@ class SingletonPlacementTest {
   }
 
   @Test
+  void otherServicesHaveNoFencingToken(MeshCluster mesh) {
+    assertThatThrownBy(mesh.node(CALLER)::fencingToken)
+        .isInstanceOf(UnsupportedOperationException.class)
+        .hasMessageContaining("Placement.single()");
+  }
+
+  @Test
   void conflictingPlacementDuplicateHostingAndWithdrawalAreRejected(MeshCluster mesh) {
     MeshNode ordinary = mesh.node(CALLER);
     assertThatThrownBy(
             () ->
                 ordinary
-                    .host(Till.CONTRACT, () -> Till.create(CALLER))
+                    .host(Till.CONTRACT, () -> Till.create(CALLER, 0))
                     .toCompletableFuture()
                     .get(25, SECONDS))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("has a different placement");
-    assertThatThrownBy(() -> mesh.node(0).host(Till.CONTRACT, () -> Till.create(0)))
+    assertThatThrownBy(() -> mesh.node(0).host(Till.CONTRACT, () -> Till.create(0, 0)))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("is already hosted");
     assertThatThrownBy(() -> mesh.node(0).withdraw("till").toCompletableFuture().get(25, SECONDS))

@@ -22,7 +22,7 @@ final class Till {
 
   record Pay(int amount, ActorRef<Total> replyTo) implements Command {}
 
-  record Total(int sum, int place, int incarnation) {}
+  record Total(int sum, int place, int incarnation, long token) {}
 
   private static final AtomicInteger INCARNATIONS = new AtomicInteger();
 
@@ -36,20 +36,20 @@ final class Till {
 
   private Till() {}
 
-  static Behavior<Command> create(int nodeIndex) {
+  static Behavior<Command> create(int nodeIndex, long token) {
     int incarnation = INCARNATIONS.incrementAndGet();
     recordStart(incarnation);
-    return serving(nodeIndex, incarnation, 0);
+    return serving(nodeIndex, incarnation, token, 0);
   }
 
-  private static Behavior<Command> serving(int nodeIndex, int incarnation, int sum) {
+  private static Behavior<Command> serving(int nodeIndex, int incarnation, long token, int sum) {
     return Behaviors.receive(Command.class)
         .onMessage(
             Pay.class,
             pay -> {
               int total = sum + pay.amount();
-              pay.replyTo().tell(new Total(total, nodeIndex, incarnation));
-              return serving(nodeIndex, incarnation, total);
+              pay.replyTo().tell(new Total(total, nodeIndex, incarnation, token));
+              return serving(nodeIndex, incarnation, token, total);
             })
         .onSignal(
             PostStop.class,

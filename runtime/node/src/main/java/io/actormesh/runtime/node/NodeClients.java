@@ -36,7 +36,12 @@ record NodeClients(
    * that service, rather than the node, as the caller.
    */
   ServiceClients forService(String service) {
-    return new ServiceScopedClients(this, service, new ConcurrentHashMap<>(), null);
+    return new ServiceScopedClients(this, service, new ConcurrentHashMap<>(), null, null);
+  }
+
+  /** Returns the clients for one instance of a singleton service. */
+  ServiceClients forSingleton(String service, long fencingToken) {
+    return new ServiceScopedClients(this, service, new ConcurrentHashMap<>(), null, fencingToken);
   }
 
   /**
@@ -46,7 +51,7 @@ record NodeClients(
    */
   ServiceClients forDelivery(CallContext parent, UnaryOperator<Entities> decorator) {
     return new ServiceScopedClients(
-        this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, decorator));
+        this, parent.service(), new ConcurrentHashMap<>(), new Delivery(parent, decorator), null);
   }
 
   private record Delivery(CallContext parent, UnaryOperator<Entities> decorator) {}
@@ -55,7 +60,8 @@ record NodeClients(
       NodeClients node,
       String service,
       ConcurrentMap<ServiceContract<?>, ServiceClient<?>> cache,
-      @Nullable Delivery delivery)
+      @Nullable Delivery delivery,
+      @Nullable Long token)
       implements ServiceClients {
 
     @Override
@@ -84,6 +90,11 @@ record NodeClients(
 
     private Supplier<CallOrigin> origin() {
       return node.access().origin(service, delivery == null ? null : delivery.parent());
+    }
+
+    @Override
+    public long fencingToken() {
+      return token == null ? ServiceClients.super.fencingToken() : token;
     }
 
     @Override

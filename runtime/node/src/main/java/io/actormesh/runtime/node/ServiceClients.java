@@ -60,6 +60,22 @@ public interface ServiceClients {
         "This ServiceClients instance does not provide access to the " + view);
   }
 
+  /**
+   * Returns the fencing token of the singleton instance whose factory received this object. The
+   * token exceeds that of every earlier instance, so a data store can reject the writes of an
+   * instance that has been replaced. It stays the same when the actor restarts after a failure.
+   *
+   * <p>Tokens are at least the epoch milliseconds, so they also increase across a restart of the
+   * whole mesh, unless the clock is set back.
+   *
+   * @throws UnsupportedOperationException if this object does not belong to a singleton service
+   */
+  default long fencingToken() {
+    throw new UnsupportedOperationException(
+        "Only a singleton service has a fencing token. Call fencingToken() on the ServiceClients"
+            + " that the factory of hostWith(contract, Placement.single(), factory) receives.");
+  }
+
   /** Returns the API to list, inspect, passivate and erase the entities of a keyed service. */
   default Entities entities(String service) {
     throw new UnsupportedOperationException(

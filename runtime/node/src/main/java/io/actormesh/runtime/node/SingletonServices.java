@@ -209,7 +209,7 @@ final class SingletonServices {
 
   /** Starts an instance, which starts no actor and no call once the given term has ended. */
   <C> CompletionStage<Done> serve(Hosting<C> hosting, long term, long fencingToken) {
-    ServiceClients serviceClients = clients.forService(hosting.contract().name());
+    ServiceClients serviceClients = clients.forSingleton(hosting.contract().name(), fencingToken);
     return host.hostSingleton(
             hosting.contract(),
             () -> hosting.create(serviceClients),
