@@ -14,8 +14,8 @@ final class Confirmation {
     LAST_CALL,
     /** The time at which all actors must be stopped. */
     STOP,
-    /** The time from which another node may run the work. */
-    EXPIRY,
+    /** The time at which the process halts if an actor is still running. */
+    HALT,
     /** The time from which the member may suspect this node. */
     CONTACT
   }
@@ -69,7 +69,7 @@ final class Confirmation {
   private static void extend(long[] times, long from, long hold, long untilLastCall) {
     raise(times, Deadline.LAST_CALL, from + untilLastCall);
     raise(times, Deadline.STOP, from + LeaseTerms.untilStop(hold));
-    raise(times, Deadline.EXPIRY, from + hold);
+    raise(times, Deadline.HALT, from + LeaseTerms.untilHalt(hold));
     raise(times, Deadline.CONTACT, from + untilLastCall);
   }
 

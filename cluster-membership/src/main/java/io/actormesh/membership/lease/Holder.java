@@ -191,13 +191,13 @@ final class Holder {
   }
 
   private long haltAt() {
-    long expiry = voters.isCountBased() ? Math.max(stoppedAt, deadline(Deadline.EXPIRY)) : FOREVER;
+    long due = voters.isCountBased() ? Math.max(stoppedAt, deadline(Deadline.HALT)) : FOREVER;
     long replacedAt = revoked ? NEVER : deadline(Deadline.CONTACT) + terms.stableAfter();
     long afterPause =
         Math.max(
             resumedAt + RESUME_HALT_MILLIS,
             Math.min(replacedAt, resumedAt + MAX_RESUME_HALT_MILLIS));
-    return Math.max(afterPause, Math.min(expiry, stoppedAt + terms.removalTime()));
+    return Math.max(afterPause, Math.min(due, stoppedAt + terms.removalTime()));
   }
 
   /** Gives fenced work longer, because stopping many entities takes time and is not urgent. */

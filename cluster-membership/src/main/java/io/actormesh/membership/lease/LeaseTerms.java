@@ -102,6 +102,11 @@ public record LeaseTerms(
     return hold * 5 / 6;
   }
 
+  /** Returns the part of a hold time in which the process may run. The rest is for a late timer. */
+  static long untilHalt(long hold) {
+    return hold * 29 / 30;
+  }
+
   /** Returns the part of a hold time in which calls may start. */
   long untilLastCall(long hold, int members) {
     long untilStop = untilStop(hold);
