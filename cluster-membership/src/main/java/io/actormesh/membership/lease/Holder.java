@@ -132,15 +132,13 @@ final class Holder {
     updatedAt = now;
     if (!revoked && voters.hasJoined()) {
       renew(now);
-      isolatedFor = now > deadline(Deadline.CONTACT) ? isolatedFor + elapsed : 0;
+      isolatedFor = now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
     }
     long haltAt = halts ? haltAt() : FOREVER;
     if (now >= haltAt) {
       haltIfRunning(now - haltAt);
     }
-    // A joining node runs no work, and gets no responses until gossip has announced it.
-    long timeout = terms.shutdownAfter() + (voters.isJoining() ? extension : 0);
-    if (voters.isCountBased() && isolatedFor >= timeout && !revoked) {
+    if (voters.isCountBased() && isolatedFor >= terms.shutdownAfter() && !revoked) {
       environment.warn(
           "This node is downing itself, because it has not reached a majority of the nodes for "
               + (terms.acceptablePause() + isolatedFor) / 1000
@@ -152,6 +150,15 @@ final class Holder {
       environment.down(voters.self());
     }
     return running ? Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS) : haltAt;
+  }
+
+  /**
+   * Returns the time from which this node counts as isolated. A new node gets no responses until
+   * gossip has announced it, and its peers may then still be busy with its join.
+   */
+  private long isolatedAt(long extension) {
+    long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
+    return Math.max(deadline(Deadline.CONTACT), settled + terms.removalTime());
   }
 
   private void renew(long now) {

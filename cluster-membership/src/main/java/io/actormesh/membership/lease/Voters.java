@@ -28,6 +28,7 @@ final class Voters {
   private MembershipView view;
   private Electorate electorate;
   private boolean hasEarlierRelease;
+  private long joinedAt = FOREVER;
   private long upSince = FOREVER;
 
   Voters(NodeId self, long startedAt, Majority majority, LeaseTerms terms) {
@@ -64,7 +65,8 @@ final class Voters {
     }
     electorate = new Electorate(majority, self, selfStatus, peers);
     hasEarlierRelease = peers.stream().anyMatch(peer -> peer.isEarlierRelease);
-    upSince = selfStatus == MemberStatus.UP ? Math.min(upSince, now) : upSince;
+    joinedAt = Math.min(joinedAt, now);
+    upSince = isJoining() ? upSince : Math.min(upSince, now);
     return departed;
   }
 
@@ -115,6 +117,15 @@ final class Voters {
   /** Returns whether this node has been a member. */
   boolean hasJoined() {
     return view.selfMember().isPresent();
+  }
+
+  long joinedAt() {
+    return joinedAt;
+  }
+
+  /** Returns the time at which this node's join was complete. */
+  long upSince() {
+    return upSince;
   }
 
   /** Returns whether this node has yet to move to up. */

@@ -37,12 +37,7 @@ final class RandomSchedules {
 
   /** Returns any combination of faults. Only safety and recovery are required. */
   static Schedule anything(long seed, int size) {
-    return new RandomSchedules("anything", seed, size).addAnything(false);
-  }
-
-  /** Returns faults like {@link #anything}, while machines switch between the two protocols. */
-  static Schedule mixedVersions(long seed, int size) {
-    return new RandomSchedules("mixed versions", seed, size).addAnything(true);
+    return new RandomSchedules("anything", seed, size).addAnything();
   }
 
   /**
@@ -94,20 +89,14 @@ final class RandomSchedules {
     }
   }
 
-  private Schedule addAnything(boolean mixed) {
+  private Schedule addAnything() {
     int[] all = schedule.allBut();
     schedule.mayEnd(all);
-    if (mixed) {
-      schedule.updated(someOf(all, 1));
-    }
     if (random.nextInt(4) == 0) {
       schedule.absent(anyMachine());
     }
     for (int faults = random.nextInt(2, 8); faults > 0; faults--) {
       int number = anyMachine();
-      if (mixed) {
-        schedule.install(number, random.nextBoolean());
-      }
       switch (random.nextInt(10)) {
         case 0, 1 -> schedule.isolate(someOf(all, 1));
         case 2, 3 -> addLinkFault(someOf(all, 1), someOf(all, 1));

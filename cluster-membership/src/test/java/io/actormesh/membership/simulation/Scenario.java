@@ -39,6 +39,8 @@ enum Scenario {
   BAD_JOINER,
   /** The links of a new machine break at about the time at which it joins. */
   JOINER_LOSES_LINKS,
+  /** Two machines join, and a former majority is cut off at about the time at which they are up. */
+  SPLIT_DURING_GROWTH,
   /** The second oldest member loses large packets, and the oldest then crashes. */
   BLACK_HOLE,
   /** The last machine is cut off for 4, 5 and 8 s. */
@@ -117,6 +119,16 @@ enum Scenario {
               .waitMillis(random.nextLong(500, 2_500))
               .cut(last, range(2, last - 1))
               .waitSeconds(60);
+      case SPLIT_DURING_GROWTH ->
+          s.absent(2)
+              .absent(3)
+              .oldest(last)
+              .mayEnd(all)
+              .start(2)
+              .start(3)
+              .waitMillis(random.nextLong(500, 2_500))
+              .isolate(youngMinority)
+              .waitSeconds(40);
       case BLACK_HOLE ->
           s.oldest(last)
               .oldest(1)

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.pekko.ControlJackson;
 import io.actormesh.membership.pekko.PekkoDefaults;
+import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.PekkoOverrides;
@@ -128,7 +129,7 @@ class PekkoSettingsTest {
     assertThat(result.plan().settings().node().version()).isEqualTo("2.1.0");
     Config resolver = system.getConfig("pekko.cluster.split-brain-resolver");
     assertThat(resolver.getString("active-strategy")).isEqualTo("static-quorum");
-    assertThat(resolver.getDuration("stable-after")).isEqualTo(Duration.ofSeconds(20));
+    assertThat(LeaseTerms.of(system).stableAfter()).isEqualTo(20_000);
   }
 
   @Test

@@ -1,0 +1,160 @@
+package io.actormesh.membership.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.quorum.Majority;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the production classes of the lease protocol through named and random schedules. */
+class LeaseSimulationTest {
+
+  /** The longest time for which one faulty node may make any work unavailable. */
+  static final long MAX_OUTAGE_MILLIS = 30_000;
+
+  private static Outcome run(Schedule schedule) {
+    return Simulation.run(schedule, ProductionProtocol::new).assertNoViolation();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fiveNodesKeepAllGuarantees(Scenario scenario) {
+    for (long seed : Simulation.seeds(3)) {
+      run(scenario.schedule(seed, 5));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KILL, 6500",
+    "KILL_AND_RESTART, 6500",
+    "FIREWALL, 6500",
+    "BAD_NODE, 14000",
+    "SPLIT_OLDEST, 14000",
+    "LONG_PAUSE, 14000",
+    "SATURATED, 14000",
+    "BLOCKED_LOG, 14000",
+    "PARTIAL, 20000",
+    "BLACK_HOLE, 30000"
+  })
+  void workMovesInTime(Scenario scenario, long maxMillis) {
+    for (long seed : Simulation.seeds(5)) {
+      Outcome outcome = run(scenario.schedule(seed, 5));
+
+      assertThat(outcome.failoverMillis()).as("%s", outcome).isBetween(1L, maxMillis);
+    }
+  }
+
+  @Test
+  void nodeSurvivesAPauseOfTenSecondsWithItsActors() {
+    for (long seed : Simulation.seeds(10)) {
+      run(new Schedule("pause", seed, 5).pause(1, 10_000).waitSeconds(20));
+    }
+  }
+
+  @Test
+  void slowJoinersDoNotCostTheFirstNodeItsLease() {
+    for (long seed : Simulation.seeds(10)) {
+      Schedule schedule = new Schedule("slow joiners", seed, 3).absent(2).absent(3);
+
+      run(schedule.mayRestartWork(2, 3).starve(2_000, 2, 3).start(2).start(3).waitSeconds(60));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"KILL", "SPLIT_OLDEST", "BAD_NODE", "ONE_WAY_TO_OLDEST"})
+  void staticQuorumKeepsAllGuarantees(Scenario scenario) {
+    Majority quorum =
+        Majority.of(
+            ConfigFactory.parseString(
+                "active-strategy = static-quorum, static-quorum.quorum-size = 3"));
+    for (long seed : Simulation.seeds(3)) {
+      Simulation.run(scenario.schedule(seed, 5), host -> new ProductionProtocol(host, quorum))
+          .assertNoViolation();
+    }
+  }
+
+  @Test
+  void fencingTokenExceedsAllEarlierOnes() {
+    for (long seed : Simulation.seeds(100)) {
+      AtomicLong highest = new AtomicLong();
+      List<Long> increases = new ArrayList<>();
+      Protocol.Factory withTokens =
+          host ->
+              new ProductionProtocol(host) {
+                @Override
+                public void beforeStart(Runnable start) {
+                  long earlier = highest.get();
+                  protocol.nextFencingToken(
+                      token -> {
+                        increases.add(token - earlier);
+                        highest.accumulateAndGet(token, Math::max);
+                        start.run();
+                      });
+                }
+
+                /** Makes the clocks disagree by hours, so that they cannot order the tokens. */
+                @Override
+                public long wallMillis() {
+                  return super.wallMillis() + host.self().address().hashCode() % 5 * 3_600_000L;
+                }
+              };
+
+      Outcome outcome = Simulation.run(RandomSchedules.oneFaultyNode(seed, 5), withTokens);
+
+      assertThat(increases).as("%s", outcome).isNotEmpty().allMatch(increase -> increase > 0);
+    }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @CsvSource({"3, 600", "4, 300", "5, 400", "9, 30"})
+  void oneFaultyNodeHarmsNoOtherNode(int size, int schedules) {
+    for (long seed : Simulation.seeds(schedules)) {
+      run(RandomSchedules.oneFaultyNode(seed, size));
+    }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @CsvSource({"3, 600", "4, 300", "5, 400", "9, 30"})
+  void noCombinationOfFaultsRunsWorkTwiceOrPreventsRecovery(int size, int schedules) {
+    for (long seed : Simulation.seeds(schedules)) {
+      run(RandomSchedules.anything(seed, size));
+    }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void updateAndRollbackAreSafeUnderPartitions(int size) {
+    for (long seed : Simulation.seeds(150)) {
+      Schedule schedule = RandomSchedules.updateWithPartition(seed, size);
+
+      Simulation.run(schedule, EarlierRelease::new, ProductionProtocol::new).assertNoViolation();
+      Simulation.run(schedule, ProductionProtocol::new, EarlierRelease::new).assertNoViolation();
+    }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @CsvSource({
+    "SPLIT_OLDEST, 50",
+    "BAD_NODE, 50",
+    "QUOTA_ALL, 20",
+    "ROLLING, 20",
+    "LOSSY, 20",
+    "KILL, 200"
+  })
+  void largeMeshKeepsAllGuarantees(Scenario scenario, int size) {
+    run(scenario.schedule(Simulation.seeds(1)[0], size));
+  }
+}
