@@ -140,8 +140,7 @@ public final class ClusterConfig {
     put(LeaseTerms.SHUTDOWN_AFTER, shutdownAfter);
     if (splitBrain.isCountBased()) {
       // The lease protocol removes nodes. The resolver, which would down both ends of a broken
-      // link,
-      // remains the downing provider because a node with another provider cannot join.
+      // link, remains the downing provider because a node with another provider cannot join.
       LeaseTerms terms =
           new LeaseTerms(
               pause.toMillis(),
@@ -150,7 +149,8 @@ public final class ClusterConfig {
               true);
       put(resolver + "stable-after", Duration.ofMillis(terms.backstopAfter()));
       put(resolver + "down-all-when-unstable", "off");
-      // After an early removal, an isolated node needs this long to shut itself down.
+      // A node whose port refuses connections may be only isolated, and needs this long to down
+      // itself.
       put("pekko.cluster.down-removal-margin", pause.plus(shutdownAfter));
     } else {
       put(resolver + "stable-after", shutdownAfter);

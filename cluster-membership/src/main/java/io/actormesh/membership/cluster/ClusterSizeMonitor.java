@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 /**
  * Warns when the cluster has grown too large for its {@code stable-after} setting. In a larger
  * cluster, a change takes longer to reach all members, so nodes with different views could resolve
- * a network partition differently.
+ * a network partition differently. This concerns only {@code keep-oldest} and {@code down-all}:
+ * with the other strategies, the resolver is a fallback that always waits long enough.
  */
 final class ClusterSizeMonitor implements Consumer<MembershipView> {
 

@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The split brain resolver settings, which decide which side survives a network partition.
+ * The split brain settings, which decide which side survives a network partition.
  *
  * @param strategy {@code keep-majority}, {@code static-quorum}, {@code keep-oldest} or {@code
  *     down-all}
- * @param stableAfter how long membership and reachability must be unchanged before a side decides
+ * @param stableAfter how long a member must be suspected before it is removed
  * @param quorumSize the number of members in a quorum, used only by {@code static-quorum}. The
  *     cluster must never have more than {@code 2 * quorumSize - 1} members
  * @param auto whether {@code stableAfter} is the profile's default, which must suit every mesh size
@@ -75,10 +75,10 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
   }
 
   /**
-   * Returns the value for {@code down-all-when-unstable}: how long the cluster may remain undecided
-   * after the first {@code stable-after} before all nodes are downed, because the sides might
-   * otherwise decide differently. The value is four times {@code stable-after}, so that four
-   * successive crashes do not shut down the cluster.
+   * Returns {@code down-all-when-unstable} for {@code keep-oldest} and {@code down-all}: how long
+   * the cluster may remain undecided after the first {@code stable-after} before all nodes are
+   * downed, because the sides might otherwise decide differently. The value is four times {@code
+   * stable-after}, so that four successive crashes do not shut down the cluster.
    */
   Duration unstableAfter(Duration acceptablePause) {
     return shutdownAfter(acceptablePause).multipliedBy(MAX_SUCCESSIVE_CRASHES);
@@ -98,10 +98,7 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
         ClusterProfile.provided(config.getValue("stable-after")));
   }
 
-  /**
-   * Returns settings in which the larger side survives once reachability has been stable for the
-   * given duration.
-   */
+  /** Returns settings in which the larger side survives, with the given {@code stable-after}. */
   public static SplitBrain keepMajority(Duration stableAfter) {
     return new SplitBrain(KEEP_MAJORITY, stableAfter, 0, false);
   }

@@ -37,8 +37,8 @@ final class FormationDecider implements Extension {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(FormationDecider.class);
 
   /**
-   * The time that the losing side of a partition needs to shut down, in addition to failure
-   * detection and {@code stable-after}.
+   * The time that the losing side of a partition needs to shut down, after it has downed itself or
+   * its lease has expired.
    */
   private static final Duration SHUTDOWN_MARGIN = Duration.ofSeconds(3);
 

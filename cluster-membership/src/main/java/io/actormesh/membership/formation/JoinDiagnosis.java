@@ -167,7 +167,7 @@ final class JoinDiagnosis {
   }
 
   private static final String FIX_CONVERGENCE =
-      "Wait until the unreachable members recover or are removed (the split brain resolver removes"
+      "Wait until the unreachable members recover or are removed (a majority of the nodes removes"
           + " them after actormesh.cluster.split-brain.stable-after), then restart this node.";
 
   /**

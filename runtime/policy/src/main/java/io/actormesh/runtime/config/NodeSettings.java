@@ -192,7 +192,7 @@ public record NodeSettings(
    *     admin port is used, or an ephemeral port if the admin port uses HTTPS. See {@link
    *     NodeSettings#hasContactPort}
    * @param joinTimeout how long the node tries to join before it fails to start
-   * @param stableAfter how long a network partition must last before one side is downed
+   * @param stableAfter how long a member must be suspected before it is removed
    * @param heartbeatPause how long a member may miss heartbeats before it is marked unreachable
    * @param confirmationTimeout how long a registration waits for the other nodes to confirm it
    */

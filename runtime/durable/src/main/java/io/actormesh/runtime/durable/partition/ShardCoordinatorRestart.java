@@ -8,9 +8,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Restarts Pekko's shard coordinator if it runs on this node. After a node is removed, a running
- * coordinator waits for the default removal margin, {@code stable-after}, before it reallocates
- * that node's shards. A restarted coordinator reallocates them immediately. Pekko has no separate
- * setting for this margin.
+ * coordinator waits for {@code pekko.cluster.down-removal-margin} before it reallocates that node's
+ * shards. A restarted coordinator reallocates them immediately. Pekko has no separate setting for
+ * this margin.
  *
  * <p>The coordinator's actor path is internal to Pekko. {@code KeyedFailoverTest} fails if the path
  * changes.
