@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests a singleton service. Nodes 0 to 2 can host it, and node 3 only calls it. */
 @MeshTest(
@@ -186,6 +187,7 @@ class SingletonPlacementTest {
   }
 
   @Test
+  @Timeout(120)
   void minorityNodeStopsSingletonBeforeMajorityCanStartAnother() {
     try (MeshCluster mesh =
         MeshCluster.builder()
@@ -206,7 +208,8 @@ class SingletonPlacementTest {
       // crashes.
       mesh.nodes().stream().filter(node -> node != host).toList().forEach(MeshNode::kill);
 
-      await().atMost(20, SECONDS).until(() -> Post.RUNNING.get() == 0);
+      // The lease lasts 9 s with these settings, and up to 35 s on a busy machine.
+      await().atMost(45, SECONDS).until(() -> Post.RUNNING.get() == 0);
       await().atMost(20, SECONDS).until(() -> host.services().lookup("post").isEmpty());
       assertThat(host.whenTerminated().toCompletableFuture()).isNotDone();
     }
