@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.actormesh.it.Beacon.Identity;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
@@ -12,72 +13,206 @@ import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Partitions a mesh of three JVMs so that the first seed node is on the minority side. */
-@JvmMeshTest(value = LedgerNode.class, seeds = 3)
+/**
+ * Partitions a mesh of four JVMs with the default timeouts. The tests share the mesh, and each test
+ * except the last one restarts the node that it loses.
+ */
+@JvmMeshTest(value = BeaconNode.class, seeds = PartitionTest.NODES)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
 class PartitionTest {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final String[] FAST_FAILURE_DETECTION = {
-    "-Dactormesh.cluster.failure-detector.heartbeat-interval=200ms",
-    "-Dactormesh.cluster.failure-detector.acceptable-pause=2s",
-    "-Dactormesh.cluster.split-brain.stable-after=2s",
-    "-Dactormesh.discovery.seed-timeout=1s"
-  };
+  static final int NODES = 4;
 
-  @TempDir Path dataDirectory;
+  private static final int PARTITIONS = 64;
+  private static final int REMOVED_EXIT_CODE = 255;
+  private static final String REMOVED = "terminated because it was removed";
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration CALL_INTERVAL = Duration.ofMillis(250);
+
+  @TempDir static Path dataDirectory;
+
+  /** The latest process of each node, in the order of the seed list. */
+  private static final List<JvmNode> nodes = new ArrayList<>();
+
+  @BeforeAll
+  static void start(JvmMesh mesh) {
+    nodes.clear();
+    nodes.addAll(mesh.start(IntStream.range(0, NODES).mapToObj(i -> builder(mesh, i)).toList()));
+  }
+
+  @BeforeEach
+  void awaitWholeMesh() {
+    await().atMost(TIMEOUT).untilAsserted(() -> assertMembers(nodes));
+  }
 
   @Test
-  @Timeout(value = 3, unit = TimeUnit.MINUTES)
-  void isolatedNodeDoesNotFormSecondMeshAfterRestartAndRejoinsWhenHealed(JvmMesh mesh)
+  @Order(0)
+  void nodeThatReachesOnlyOnePeerIsRemovedAloneAndStaysOutUntilItReachesAll(JvmMesh mesh)
       throws Exception {
-    List<JvmNode> nodes =
-        mesh.start(Stream.of("one", "two", "three").map(name -> node(mesh, name)).toList());
-    String seed = mesh.seeds().split(",", -1)[0];
+    awaitBalancedEntities();
+    JvmNode host = nodeOf(Beacons.awaitSingleton(nodes.get(0)));
+    JvmNode faulty = allBut(host).get(2);
+    List<JvmNode> healthy = allBut(faulty);
+    List<JvmNode> unreached = List.of(host, allBut(host).get(0));
+    Map<String, Identity> actors = actorsOn(healthy);
 
-    mesh.network().isolate(nodes.get(0));
-    nodes.get(0).awaitEnd(TIMEOUT);
-    JvmNode restarted =
-        node(mesh, "one").env("MESH_PORT", seed.substring(seed.indexOf(':') + 1)).launch();
+    mesh.network().partition(List.of(faulty), unreached);
+    callUntil(healthy, actors, () -> !faulty.alive());
+    assertThat(faulty.awaitEnd(TIMEOUT)).isEqualTo(REMOVED_EXIT_CODE);
 
+    JvmNode restarted = restart(mesh, faulty);
+    String waiting = "will join the mesh once it can reach these members";
+    callUntil(healthy, actors, () -> restarted.log().contains(waiting));
+    assertThat(restarted.log().lines().filter(line -> line.contains(waiting)))
+        .anyMatch(line -> unreached.stream().map(JvmNode::name).allMatch(line::contains));
+    assertThat(restarted.ready()).isFalse();
+    assertMembers(healthy);
+
+    mesh.network().heal();
+    restarted.awaitReady(TIMEOUT);
+  }
+
+  @Test
+  @Order(1)
+  void isolatedFirstSeedDownsItselfFormsNoSecondMeshAndRejoinsWhenHealed(JvmMesh mesh)
+      throws Exception {
+    JvmNode seed = nodes.get(0);
+    List<JvmNode> majority = allBut(seed);
+
+    mesh.network().isolate(seed);
+    assertThat(seed.awaitEnd(TIMEOUT)).isEqualTo(REMOVED_EXIT_CODE);
+    assertThat(seed.log()).contains("This node is downing itself", REMOVED);
+
+    JvmNode restarted = restart(mesh, seed);
     await().atMost(TIMEOUT).until(() -> restarted.log().contains("Not forming a new mesh"));
-    List<JvmNode> majority = nodes.subList(1, 3);
-    for (JvmNode node : majority) {
-      await().atMost(TIMEOUT).until(() -> members(node).equals(Set.of("two", "three")));
-    }
+    await().atMost(TIMEOUT).untilAsserted(() -> assertMembers(majority));
     assertThat(restarted.ready()).isFalse();
 
     mesh.network().heal();
     restarted.awaitReady(TIMEOUT);
-    for (JvmNode node : majority) {
-      await().atMost(TIMEOUT).until(() -> members(node).equals(Set.of("one", "two", "three")));
-    }
+    awaitWholeMesh();
     assertThat(restarted.log()).doesNotContain("No existing mesh found");
   }
 
-  private JvmNodeBuilder node(JvmMesh mesh, String name) {
-    return mesh.node(name)
-        .jvm(FAST_FAILURE_DETECTION)
-        .env("MESH_POLICIES_DIR", dataDirectory.resolve(name).toString())
-        .env("MESH_HTTP_PORT", "");
+  @Test
+  @Order(2)
+  void isolatedNodeWithBlockedSingletonHaltsBeforeSuccessorStartsWithLargerToken(JvmMesh mesh)
+      throws Exception {
+    JvmNode host = nodeOf(Beacons.awaitSingleton(nodes.get(0)));
+    Identity blocked = Beacons.call(host, "/beacon/block");
+    await().atMost(TIMEOUT).until(() -> host.log().contains(Beacon.BLOCKED));
+
+    mesh.network().isolate(host);
+
+    assertThat(host.awaitEnd(TIMEOUT)).isEqualTo(REMOVED_EXIT_CODE);
+    // A removed node exits with the same code, but too late to prevent an overlap.
+    assertThat(host.log()).contains("Stopping the singleton services").doesNotContain(REMOVED);
+    Identity successor = Beacons.awaitSuccessor(allBut(host).get(0), blocked);
+    assertThat(successor.token()).isGreaterThan(blocked.token());
+    Beacons.assertNoOverlap(mesh);
   }
 
-  private static Set<String> members(JvmNode node) throws IOException {
-    Set<String> names = new TreeSet<>();
-    for (JsonNode each : Http.json(node.adminUri("/mesh/v1/nodes")).path("nodes")) {
-      names.add(each.path("name").asText());
+  /** Waits until each node has its share of the partitions, because a move restarts entities. */
+  private static void awaitBalancedEntities() {
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(CALL_INTERVAL)
+        .untilAsserted(
+            () ->
+                assertThat(admin(nodes.get(0), "services/cell/keys").path("nodes"))
+                    .extracting(node -> node.path("partitions").asInt())
+                    .hasSize(NODES)
+                    .containsOnly(PARTITIONS / NODES));
+  }
+
+  /** Returns the singleton and one entity on each of the given nodes, by their HTTP paths. */
+  private static Map<String, Identity> actorsOn(List<JvmNode> hosts) throws IOException {
+    Map<String, Identity> actors = new HashMap<>();
+    List<JvmNode> remaining = new ArrayList<>(hosts);
+    for (int key = 0; key < PARTITIONS && !remaining.isEmpty(); key++) {
+      Identity entity = Beacons.call(hosts.get(0), "/cells/" + key);
+      if (remaining.remove(nodeOf(entity))) {
+        actors.put("/cells/" + key, entity);
+      }
     }
-    return names;
+    assertThat(remaining).isEmpty();
+    actors.put(Beacons.SINGLETON, Beacons.call(hosts.get(0), Beacons.SINGLETON));
+    return actors;
+  }
+
+  /**
+   * Calls every actor through every node until the condition holds. Fails if a call fails or an
+   * actor has been replaced.
+   */
+  private static void callUntil(
+      List<JvmNode> callers, Map<String, Identity> actors, BooleanSupplier condition) {
+    await()
+        .atMost(TIMEOUT)
+        .pollInterval(CALL_INTERVAL)
+        .until(
+            () -> {
+              for (JvmNode caller : callers) {
+                for (var actor : actors.entrySet()) {
+                  assertThat(Beacons.call(caller, actor.getKey())).isEqualTo(actor.getValue());
+                }
+              }
+              return condition.getAsBoolean();
+            });
+  }
+
+  private static void assertMembers(List<JvmNode> members) throws IOException {
+    for (JvmNode member : members) {
+      assertThat(admin(member, "nodes").path("nodes"))
+          .extracting(node -> node.path("name").asText())
+          .containsExactlyInAnyOrderElementsOf(members.stream().map(JvmNode::name).toList());
+    }
+  }
+
+  private static JsonNode admin(JvmNode node, String path) throws IOException {
+    return Http.json(node.adminUri("/mesh/v1/" + path));
+  }
+
+  private static JvmNode nodeOf(Identity actor) {
+    return nodes.stream().filter(node -> node.name().equals(actor.node())).findAny().orElseThrow();
+  }
+
+  private static List<JvmNode> allBut(JvmNode excluded) {
+    return nodes.stream().filter(node -> !node.equals(excluded)).toList();
+  }
+
+  private static JvmNode restart(JvmMesh mesh, JvmNode ended) {
+    int number = nodes.indexOf(ended);
+    nodes.set(number, builder(mesh, number).launch());
+    return nodes.get(number);
+  }
+
+  /** Returns a node that keeps its name, cluster port and files across restarts. */
+  private static JvmNodeBuilder builder(JvmMesh mesh, int number) {
+    String address = mesh.seeds().split(",", -1)[number];
+    return mesh.node("node-" + number)
+        .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
+        .env("MESH_POLICIES_DIR", dataDirectory.resolve("node-" + number).toString())
+        // The prod profile sets this, but rejects the loopback addresses that the partitions need.
+        .jvm("-Dpekko.coordinated-shutdown.exit-jvm=on");
   }
 }
