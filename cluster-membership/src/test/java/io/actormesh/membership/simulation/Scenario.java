@@ -72,7 +72,13 @@ enum Scenario {
   /** A new process takes the address of the oldest member, which still runs. Calls take 6 s. */
   ADDRESS_TAKEOVER,
   /** An operator downs the oldest member a second after it was cut off. Calls take 6 s. */
-  MANUAL_DOWN;
+  MANUAL_DOWN,
+  /** The oldest and the youngest member lose each other for 75 s, which outlasts a restart. */
+  BROKEN_LINK,
+  /** The oldest member's messages to one peer are lost for 3 s. */
+  BRIEF_ONE_WAY,
+  /** The two oldest members crash up to 20 s apart, so the singleton can move twice. */
+  KILL_TWO_OLDEST;
 
   Schedule schedule(long seed, int size) {
     Schedule s = new Schedule(name(), seed, size);
@@ -160,6 +166,13 @@ enum Scenario {
       case ADDRESS_TAKEOVER -> s.mayEnd(1).slowCalls().takeAddress(1).waitSeconds(30);
       case MANUAL_DOWN ->
           s.mayEnd(1).slowCalls().isolate(1).waitSeconds(1).operatorDowns(1, 2).waitSeconds(30);
+      case BROKEN_LINK -> s.oneMayEnd(1, last).cut(1, last).waitSeconds(75);
+      case BRIEF_ONE_WAY ->
+          s.oneWay(Link.Fault.CUT, new int[] {1}, new int[] {2})
+              .waitSeconds(3)
+              .heal()
+              .waitSeconds(20);
+      case KILL_TWO_OLDEST -> s.kill(1).waitMillis(random.nextLong(20_001)).kill(2).waitSeconds(31);
     };
   }
 

@@ -37,22 +37,21 @@ class RandomFaultsTest {
 
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void singletonNeverRunsConcurrentlyWhenItsNodeIsSlowAndThenIsolated(JvmMesh mesh)
+  void acknowledgedCallsRunOnceWhenSingletonHostIsSlowAndLosesItsConnections(JvmMesh mesh)
       throws Exception {
     // The first seed node is the oldest member, so it runs the singleton.
     List<Fault> faults =
         List.of(
             new Fault(Kind.SLOW, 0, 1, Duration.ofSeconds(2)),
-            new Fault(Kind.CONNECTIONS_LOST, 0, 1, Duration.ofSeconds(1)),
-            new Fault(Kind.PAIR_ISOLATED, 0, 1, Duration.ofSeconds(15)));
-    FaultRun.run(new TestkitMesh(mesh, dataDirectory), faults, "fixed faults");
+            new Fault(Kind.CONNECTIONS_LOST, 0, 1, Duration.ofSeconds(1)));
+    FaultRun.run(new TestkitMesh(mesh, dataDirectory, 3), faults, "fixed faults");
   }
 
   @Tag("soak")
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void acknowledgedCallsRunOnceAndSingletonNeverRunsConcurrently(JvmMesh mesh) throws Exception {
-    TestkitMesh nodes = new TestkitMesh(mesh, dataDirectory);
+    TestkitMesh nodes = new TestkitMesh(mesh, dataDirectory, 5);
     var kinds = EnumSet.complementOf(EnumSet.of(Kind.ONE_WAY, Kind.REJECTED));
     FaultRun.run(nodes, Fault.random(SEED, FAULTS, nodes.size(), kinds), "seed " + SEED);
   }
@@ -64,12 +63,12 @@ class RandomFaultsTest {
     private final Path dataDirectory;
     private final List<JvmNode> nodes;
 
-    TestkitMesh(JvmMesh mesh, Path dataDirectory) {
+    TestkitMesh(JvmMesh mesh, Path dataDirectory, int size) {
       this.mesh = mesh;
       this.dataDirectory = dataDirectory;
       nodes =
           new CopyOnWriteArrayList<>(
-              mesh.start(IntStream.range(0, 5).mapToObj(this::node).toList()));
+              mesh.start(IntStream.range(0, size).mapToObj(this::node).toList()));
     }
 
     private JvmNodeBuilder node(int number) {

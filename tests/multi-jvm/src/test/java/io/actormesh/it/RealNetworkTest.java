@@ -37,6 +37,7 @@ class RealNetworkTest {
 
   private String profile = "fast";
 
+  @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void isolatedFirstSeedDoesNotFormSecondMeshAndRejoins() throws Exception {
@@ -44,17 +45,20 @@ class RealNetworkTest {
     assertThat(Files.readString(folder.resolve("node-0.log"))).contains("Not forming a new mesh");
   }
 
+  @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
-  void mutuallyUnreachableNodesAreRemovedOnlyOnce() throws Exception {
+  void onlyOneEndOfBrokenLinkIsRemovedAndOnlyOnce() throws Exception {
     run(5, List.of(new Fault(Kind.PAIR_DISCONNECTED, 0, 4, Duration.ofSeconds(75))));
+    StringBuilder duringFault = new StringBuilder();
     for (String log : List.of("node-0.log", "node-4.log")) {
       String text = Files.readString(folder.resolve(log));
-      assertThat(text.substring(text.indexOf(NamespacedMesh.FAULT_MARKER)))
-          .containsOnlyOnce("terminated because it was removed");
+      duringFault.append(text.substring(text.indexOf(NamespacedMesh.FAULT_MARKER)));
     }
+    assertThat(duringFault).containsOnlyOnce("terminated because it was removed");
   }
 
+  @Tag("soak")
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void oneWayPacketLossNeverCausesDuplicateExecution() throws Exception {
@@ -71,7 +75,7 @@ class RealNetworkTest {
     assertThat(
             Files.readString(folder.resolve("node-1.log"))
                 + Files.readString(folder.resolve("node-2.log")))
-        .contains("its lease has expired", "ENTRY ");
+        .contains("because its port refuses connections", "ENTRY ");
   }
 
   @Tag("soak")

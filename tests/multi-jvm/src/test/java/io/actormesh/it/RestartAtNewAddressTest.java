@@ -65,16 +65,20 @@ class RestartAtNewAddressTest {
   }
 
   @ParameterizedTest(name = "{1} of {0} nodes return, named: {2}")
-  @CsvSource({
-    "1, 1, true",
-    "1, 1, false",
-    "3, 2, true",
-    "3, 2, false",
-    "3, 3, true",
-    "3, 3, false"
-  })
+  @CsvSource({"1, 1, true", "1, 1, false", "3, 2, true", "3, 2, false"})
   void majorityRestoresClusterWithSameIdAndPolicies(int size, int returning, boolean named)
       throws Exception {
+    crashAndRestore(size, returning, named);
+  }
+
+  @Tag("soak")
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void allNodesRestoreClusterWithSameIdAndPolicies(boolean named) throws Exception {
+    crashAndRestore(3, 3, named);
+  }
+
+  private void crashAndRestore(int size, int returning, boolean named) throws Exception {
     List<MeshNode> before = startAll(1, size, named);
     URI policy = admin(before.get(0), "policies/probe");
     assertThat(Http.put(policy, "deadline = 7 s").status()).isEqualTo(200);

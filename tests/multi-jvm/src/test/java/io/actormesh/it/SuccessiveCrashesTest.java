@@ -21,60 +21,38 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
  * Crashes two of five nodes in succession. The mesh consists of four forked JVMs and the test JVM,
- * which calls them.
+ * which calls them. The short form is the scenario {@code KILL_TWO_OLDEST} of the membership
+ * simulation.
  */
 @JvmMeshTest(LedgerNode.class)
-@Tag("extended")
+@Tag("soak")
 @StartsJvms
 class SuccessiveCrashesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final List<String> COMMON =
+  private static final List<String> SETTINGS =
       List.of("actormesh.services.ledger.deadline=50s", "actormesh.discovery.seed-timeout=1s");
-  private static final List<String> FAST_FAILURE_DETECTION =
-      List.of(
-          "actormesh.cluster.failure-detector.heartbeat-interval=200ms",
-          "actormesh.cluster.failure-detector.acceptable-pause=3s",
-          "actormesh.cluster.split-brain.stable-after=5s");
 
   private final AtomicLong ids = new AtomicLong();
 
   @Test
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
-  void remainingNodesKeepServing(JvmMesh mesh) throws Exception {
-    List<String> settings =
-        Stream.of(COMMON, FAST_FAILURE_DETECTION).flatMap(List::stream).toList();
-    List<JvmNode> nodes = start(mesh, mesh.seeds(), settings, "one", "two", "three", "four");
-    MeshNode driver = Driver.start(mesh, LedgerNode.builder(Driver.NAME), "none", config(settings));
-    try {
-      // The second node crashes after the first is detected as unreachable, and is itself detected
-      // before the first is removed.
-      crash(driver, nodes, Duration.ofMillis(4_500));
-    } finally {
-      Driver.kill(driver);
-    }
-  }
-
-  @Tag("soak")
-  @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void remainingNodesKeepServingForAnyIntervalBetweenCrashes(JvmMesh mesh) throws Exception {
-    List<JvmNode> nodes = start(mesh, mesh.seeds(), COMMON, "one", "two", "three", "four");
-    MeshNode driver = Driver.start(mesh, LedgerNode.builder(Driver.NAME), "none", config(COMMON));
+    List<JvmNode> nodes = start(mesh, mesh.seeds(), "one", "two", "three", "four");
+    MeshNode driver = Driver.start(mesh, LedgerNode.builder(Driver.NAME), "none", config());
     // The initial seed nodes crash during the test, so new nodes join through the driver.
     String seed = "127.0.0.1:" + driver.clusterPort();
     try {
       for (double gap : new double[] {0, 2, 4, 5, 5.5, 6, 6.5, 7, 7.5, 8, 10, 13, 16, 20}) {
         List<JvmNode> survivors = crash(driver, nodes, Duration.ofMillis((long) (gap * 1_000)));
         nodes = new ArrayList<>(survivors);
-        nodes.addAll(start(mesh, seed, COMMON, "after-" + gap + "-a", "after-" + gap + "-b"));
+        nodes.addAll(start(mesh, seed, "after-" + gap + "-a", "after-" + gap + "-b"));
       }
     } finally {
       Driver.kill(driver);
@@ -157,9 +135,8 @@ class SuccessiveCrashesTest {
     return longest / 1e9;
   }
 
-  private static List<JvmNode> start(
-      JvmMesh mesh, String seeds, List<String> settings, String... names) {
-    String[] properties = settings.stream().map(setting -> "-D" + setting).toArray(String[]::new);
+  private static List<JvmNode> start(JvmMesh mesh, String seeds, String... names) {
+    String[] properties = SETTINGS.stream().map(setting -> "-D" + setting).toArray(String[]::new);
     List<JvmNodeBuilder> nodes = new ArrayList<>();
     for (String name : names) {
       nodes.add(mesh.node(name).jvm(properties).env("MESH_HTTP_PORT", "").env("MESH_SEEDS", seeds));
@@ -167,8 +144,8 @@ class SuccessiveCrashesTest {
     return mesh.start(nodes);
   }
 
-  private static Config config(List<String> settings) {
-    return ConfigFactory.parseString(String.join("\n", settings))
+  private static Config config() {
+    return ConfigFactory.parseString(String.join("\n", SETTINGS))
         .withFallback(
             ConfigFactory.parseString("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off"))
         .withFallback(ConfigFactory.load());
