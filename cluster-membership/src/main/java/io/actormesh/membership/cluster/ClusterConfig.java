@@ -136,6 +136,9 @@ public final class ClusterConfig {
     put(resolver + "active-strategy", splitBrain.strategy());
     Duration pause = settings.acceptablePause();
     Duration shutdownAfter = splitBrain.shutdownAfter(pause);
+    put(LeaseActor.DISPATCHER + ".type", "Dispatcher");
+    put(LeaseActor.DISPATCHER + ".fork-join-executor.parallelism-min", 1);
+    put(LeaseActor.DISPATCHER + ".fork-join-executor.parallelism-max", 1);
     put(LeaseTerms.STABLE_AFTER, splitBrain.stableAfter());
     put(LeaseTerms.SHUTDOWN_AFTER, shutdownAfter);
     if (splitBrain.isCountBased()) {

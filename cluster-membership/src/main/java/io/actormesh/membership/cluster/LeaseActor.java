@@ -35,8 +35,10 @@ final class LeaseActor implements Executor, Timers {
   /** The name of the actor on every node. */
   static final String NAME = "actormesh-lease";
 
+  /** The dispatcher that {@link ClusterConfig} defines for this actor alone. */
+  static final String DISPATCHER = "actormesh.cluster.lease.dispatcher";
+
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(LeaseActor.class);
-  private static final String DISPATCHER = "actormesh-lease.dispatcher";
 
   private final ActorSystem<?> system;
   private final LeaseProtocol protocol;

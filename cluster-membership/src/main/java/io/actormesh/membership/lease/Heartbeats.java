@@ -25,6 +25,7 @@ final class Heartbeats {
   private final Starvation starvation;
   private final LeaseEnvironment environment;
   private long paddedAt = NEVER;
+  private long announcedExtension;
 
   Heartbeats(
       Voters voters,
@@ -39,8 +40,14 @@ final class Heartbeats {
     this.environment = environment;
   }
 
-  /** Returns whether the next round should be padded, and records that it is. */
-  boolean takePadding(boolean anyLinkLate, long now) {
+  /** Returns whether the extension has grown so much that the members should get it at once. */
+  boolean hasExtensionGrown() {
+    return starvation.current() > 2 * announcedExtension + terms.lateAfter(voters.size());
+  }
+
+  /** Records the start of a round, and returns whether its heartbeats should be padded. */
+  boolean startRound(boolean anyLinkLate, long now) {
+    announcedExtension = starvation.current();
     boolean due = anyLinkLate || now - paddedAt >= PADDING_INTERVAL_MILLIS;
     paddedAt = due ? now : paddedAt;
     return due;

@@ -158,7 +158,7 @@ final class Holder {
    */
   private long isolatedAt(long extension) {
     long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
-    return Math.max(deadline(Deadline.CONTACT), settled + terms.removalTime());
+    return Math.max(deadline(Deadline.CONTACT), settled + terms.acceptablePause());
   }
 
   private void renew(long now) {

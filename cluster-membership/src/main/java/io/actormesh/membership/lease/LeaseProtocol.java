@@ -210,7 +210,7 @@ public final class LeaseProtocol {
             && revocations.haveAllStopped()
             && takeovers.proceed(now);
     boolean urgent = needsToken || suspended || (wasPaused && isWaitingForResponses(now));
-    if (urgent || isNews || now >= roundAt) {
+    if (urgent || isNews || heartbeats.hasExtensionGrown() || now >= roundAt) {
       sendRound(urgent, now);
     }
     boolean alert = suspicions.isAnyLinkLate() || !revocations.haveAllStopped() || deadline <= now;
@@ -232,7 +232,7 @@ public final class LeaseProtocol {
   private void sendRound(boolean urgent, long now) {
     roundAt = now + terms.interval(voters.size());
     Opinions opinions = opinions(now);
-    boolean padded = heartbeats.takePadding(suspicions.isAnyLinkLate(), now);
+    boolean padded = heartbeats.startRound(suspicions.isAnyLinkLate(), now);
     for (Peer peer : voters.peers()) {
       if (peer.isEarlierRelease) {
         requestConfirmation(peer, now);

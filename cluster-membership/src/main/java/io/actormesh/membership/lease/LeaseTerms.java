@@ -20,6 +20,7 @@ public record LeaseTerms(
   private static final long INTERVAL_PER_MEMBER = 100;
 
   private static final long MIN_INTERVAL = 500;
+  private static final long SHORT_INTERVAL = 1_000;
 
   /** The time for running calls to finish if a database rejects the writes of a former owner. */
   private static final long FENCED_FINISH_TIME = 1_000;
@@ -43,7 +44,7 @@ public record LeaseTerms(
   public static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after";
 
   /** The key of {@code shutdownAfter} in the actor system's configuration. It is not a setting. */
-  public static final String SHUTDOWN_AFTER = "actormesh-lease.shutdown-after";
+  public static final String SHUTDOWN_AFTER = "actormesh.cluster.lease.shutdown-after";
 
   /** Reads the terms from the configuration of an actor system. */
   public static LeaseTerms of(Config system) {
@@ -90,10 +91,12 @@ public record LeaseTerms(
 
   /** Returns the hold time that a node requests in a responsive mesh. */
   long hold(int members, boolean fenced) {
+    // With rare heartbeats, a node needs longer to notice starvation and to obtain an extension.
+    long untilLastCall = lateAfter(members) + 2 * Math.max(0, interval(members) - SHORT_INTERVAL);
     long untilStop =
         fenced
-            ? lateAfter(members) + FENCED_FINISH_TIME
-            : Math.max(acceptablePause, lateAfter(members) + finishTime());
+            ? untilLastCall + FENCED_FINISH_TIME
+            : Math.max(acceptablePause, untilLastCall + finishTime());
     return untilStop * 6 / 5;
   }
 

@@ -35,6 +35,9 @@ final class Revocation {
   /** The time at which this node found that the member may be downed. */
   long decidedAt = FOREVER;
 
+  /** Whether the member was revoked before Pekko had downed it. */
+  boolean convicted;
+
   boolean downed;
 
   /** The last time at which the member was in the view, or a peer was waiting for its lease. */

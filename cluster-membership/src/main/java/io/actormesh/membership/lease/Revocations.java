@@ -53,6 +53,8 @@ final class Revocations {
       Peer peer = voters.peer(member);
       if (peer != null) {
         revocation.onSeen(peer, voters.electorate());
+        revocation.convicted =
+            peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING;
         if (voters.hasEarlierRelease()) {
           // An earlier release would confirm the member again if it became reachable.
           environment.markUnreachable(member);
@@ -161,7 +163,7 @@ final class Revocations {
             .noneMatch(other -> !other.isEarlierRelease && isHeard.test(other));
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
-      if (peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING) {
+      if (revocation.convicted) {
         environment.warn(
             "Removing node "
                 + peer.id

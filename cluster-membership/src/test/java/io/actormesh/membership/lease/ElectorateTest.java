@@ -26,7 +26,8 @@ class ElectorateTest {
             ConfigFactory.parseString(
                 "active-strategy = " + strategy + ", static-quorum.quorum-size = 2"));
     MembershipView view = Members.view(members);
-    Voters voters = new Voters(view.self(), 0, majority, new LeaseTerms(5_000, 7_000, 10_000, true));
+    Voters voters =
+        new Voters(view.self(), 0, majority, new LeaseTerms(5_000, 7_000, 10_000, true));
     voters.update(view, view.selfMember().orElseThrow().status(), 0);
     return voters;
   }
@@ -51,7 +52,7 @@ class ElectorateTest {
     "4 1 2 3, 1, true",
     // The other side may already have moved joining members to up, or removed leaving ones.
     "2 3 1 4j 5j, 3, false",
-    "2 3 1 4j 5j, 3 4, true",
+    "2 3 1 4j 5j, 3 4 5, true",
     "2 1 3 4j 5j, 4 5, false",
     "2 3l 1, 3, false",
     "2 3 1x 4x, 3, true",

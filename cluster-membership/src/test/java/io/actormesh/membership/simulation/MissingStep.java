@@ -32,7 +32,8 @@ enum MissingStep {
   PADDING,
   PROBING_THE_PORT,
   ACCUSATION_BY_A_MAJORITY,
-  REFUSING_A_REVOKED_MEMBER,
+  /** Without this step, a member is still confirmed, and does not learn that it has been downed. */
+  REVOKING,
   WAITING_FOR_THE_EXPIRY,
   DOWNING,
   WAITING_BEFORE_A_TAKEOVER,
@@ -72,7 +73,11 @@ enum MissingStep {
           visible = visible.without(member.id());
         }
       }
-      super.onView(visible);
+      boolean isDown =
+          view.selfMember().map(Member::status).orElse(MemberStatus.DOWN) == MemberStatus.DOWN;
+      if (missing != REVOKING || !isDown) {
+        super.onView(visible);
+      }
     }
 
     @Override
@@ -102,8 +107,7 @@ enum MissingStep {
         return new Echo(lastSentAt, 0, echo.hold(), echo.extension());
       }
       boolean usual =
-          missing == REFUSING_A_REVOKED_MEMBER
-              || (missing == EXTENDING_UNDER_STARVATION && echo.hold() > 0);
+          missing == REVOKING || (missing == EXTENDING_UNDER_STARVATION && echo.hold() > 0);
       return usual ? new Echo(echo.sentAt(), echo.delay(), USUAL_HOLD_MILLIS, 0) : echo;
     }
 
@@ -111,7 +115,7 @@ enum MissingStep {
       List<Vote> votes = new ArrayList<>(opinions.revoked());
       if (missing == ACCUSATION_BY_A_MAJORITY) {
         opinions.accused().forEach(id -> votes.add(new Vote(id, USUAL_HOLD_MILLIS, true, false)));
-      } else if (missing == REFUSING_A_REVOKED_MEMBER) {
+      } else if (missing == REVOKING) {
         votes.removeIf(vote -> vote.member().equals(host.self()));
       } else if (missing == WAITING_FOR_THE_EXPIRY) {
         votes.replaceAll(vote -> new Vote(vote.member(), 0, vote.counts(), vote.stopped()));

@@ -6,10 +6,14 @@ import io.actormesh.membership.simulation.Outcome.Violation;
 import java.util.Arrays;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Shows that every step of the lease protocol is needed, and that the simulation notices its loss. */
+/**
+ * Shows that every step of the lease protocol is needed, and that the simulation notices its loss.
+ */
+@Tag("extended")
 class MissingStepTest {
 
   private static final int MAX_SEEDS = 200;
@@ -58,18 +62,24 @@ class MissingStepTest {
       case REPORTING_LATE_LINKS -> new Evidence(MissingStepTest::linksBreakInTurn, removal);
       case PADDING -> new Evidence(Scenario.BLACK_HOLE, outage.or(removal));
       case PROBING_THE_PORT ->
-          new Evidence(Scenario.KILL, outcome -> outcome.failoverMillis() > MAX_CRASH_FAILOVER_MILLIS);
+          new Evidence(
+              Scenario.KILL, outcome -> outcome.failoverMillis() > MAX_CRASH_FAILOVER_MILLIS);
       case ACCUSATION_BY_A_MAJORITY -> new Evidence(Scenario.ONE_WAY_FROM_OLDEST, removal);
-      case REFUSING_A_REVOKED_MEMBER -> new Evidence(MissingStepTest::downedInSecret, overlap);
+      case REVOKING -> new Evidence(MissingStepTest::slowToExit, overlap);
       case WAITING_FOR_THE_EXPIRY -> new Evidence(Scenario.FIREWALL, overlap);
       case DOWNING -> new Evidence(seed -> Scenario.KILL.schedule(seed, 5).waitSeconds(20), outage);
       case WAITING_BEFORE_A_TAKEOVER -> new Evidence(Scenario.ADDRESS_TAKEOVER, overlap);
-      case GIVING_UP -> new Evidence(MissingStepTest::tooSlowForALease, outage);
+      case GIVING_UP -> new Evidence(Scenario.SPLIT, MissingStepTest::minorityOutlivesTheSplit);
     };
   }
 
   private static Predicate<Outcome> violates(Violation violation) {
     return outcome -> outcome.violations().containsKey(violation);
+  }
+
+  /** The application's own Pekko singletons would then run on both sides. */
+  private static boolean minorityOutlivesTheSplit(Outcome outcome) {
+    return outcome.trace().format(0, outcome.trace().size()).contains("is quarantined");
   }
 
   private static Schedule shortOutage(long seed) {
@@ -81,18 +91,13 @@ class MissingStepTest {
     return schedule.starve(6_000, 1).waitSeconds(20).isolate(1).waitSeconds(30);
   }
 
-  private static Schedule tooSlowForALease(long seed) {
-    return new Schedule("too slow", seed, 5).mayEnd(5).starve(10_000, 5).waitSeconds(75);
-  }
-
   private static Schedule linksBreakInTurn(long seed) {
-    Schedule schedule = new Schedule("links break in turn", seed, 5).mayEnd(1);
+    Schedule schedule = new Schedule("links break in turn", seed, 7).mayEnd(1);
     return schedule.cut(1, 5).waitSeconds(6).cut(1, 4).waitSeconds(30);
   }
 
-  /** The member that an operator downs hears of it late, but keeps receiving heartbeats. */
-  private static Schedule downedInSecret(long seed) {
-    Schedule schedule = new Schedule("downed in secret", seed, 5).mayEnd(1).slowCalls();
-    return schedule.starve(7_000, 1).waitSeconds(20).operatorDowns(1, 2).waitSeconds(30);
+  private static Schedule slowToExit(long seed) {
+    Schedule schedule = new Schedule("slow to exit", seed, 5).mayEnd(1);
+    return schedule.blockLog(1, true).cut(1, 4, 5).waitSeconds(30);
   }
 }

@@ -42,7 +42,6 @@ final class TestNodeConfig {
         actor.default-dispatcher.executor = "io.actormesh.testkit.PausableDispatcher"
         actor.internal-dispatcher.executor = "io.actormesh.testkit.PausableDispatcher"
       }
-      actormesh-lease.dispatcher.executor = "io.actormesh.testkit.PausableDispatcher"
       actormesh.dispatchers.service.executor = "io.actormesh.testkit.PausableDispatcher"
       """;
 
