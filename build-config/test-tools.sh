@@ -49,6 +49,9 @@ need_iproute2() { has ip || install_package iproute2; }
 
 need_nftables() { has nft || install_package nftables; }
 
+# Spin generates a verifier in C. Debian's gcc only recommends the C library's headers.
+need_spin() { has spin gcc || { install_package libc6-dev && install_package gcc && install_package spin; }; }
+
 need_promtool() {
   PATH=$PATH:$cache/prometheus/usr/bin
   has promtool || unpack prometheus prometheus

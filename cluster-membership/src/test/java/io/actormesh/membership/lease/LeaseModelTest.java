@@ -1,0 +1,119 @@
+package io.actormesh.membership.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.test.InstalledServers;
+import io.actormesh.test.ModuleFiles;
+import io.actormesh.test.Prerequisites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exhaustive checks of the Promela models in {@code src/test/spin} with the Spin model checker. */
+@Tag("extended")
+class LeaseModelTest {
+
+  private static final long TIMEOUT_SECONDS = 120;
+  private static final String COUNTEREXAMPLE = "pan:1: assertion violated";
+
+  @BeforeAll
+  static void requirePrograms() {
+    for (String program : List.of("spin", "gcc")) {
+      Optional<Path> executable = InstalledServers.findExecutable(program, program);
+      Prerequisites.require(executable.isPresent(), program);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lease", "membership"})
+  void workNeverRunsOnTwoNodes(String model, @TempDir Path folder) throws Exception {
+    // The verifier also reports no errors if it reaches its limit of memory or depth.
+    assertThat(verify(folder, model, "-O1"))
+        .contains("errors: 0")
+        .doesNotContain("Search not completed", "max search depth too small");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lease", "membership"})
+  void takeoverIsReachable(String model, @TempDir Path folder) throws Exception {
+    assertThat(verify(folder, model, "-O0", "-DFIND_TAKEOVER")).contains(COUNTEREXAMPLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lease, HOLD_FROM_ECHO",
+    "lease, NO_HALT",
+    "lease, CONFIRM_REVOKED",
+    "lease, NO_EXPIRY",
+    "lease, NO_MAJORITY",
+    "lease, NO_REVOCATION_ON_DOWN",
+    "lease, NO_GATE",
+    "membership, NO_CONVERGENCE",
+    "membership, IGNORE_PENDING",
+    "membership, COUNT_PENDING",
+    "membership, NO_COUNTS_FLAG",
+    "membership, NO_FREEZE",
+    "membership, NO_WAIT_FOR_ALL"
+  })
+  void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
+      throws Exception {
+    assertThat(verify(folder, model, "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LEAVER_CONFIRMS", "LATE_DOWN", "JOINER_UNINFORMED", "JOINER_SKIPS"})
+  void workRunsTwiceIfAnAssumptionFails(String variant, @TempDir Path folder) throws Exception {
+    assertThat(verify(folder, "membership", "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
+  }
+
+  /**
+   * Generates, compiles and runs the verifier of a model, and returns its report.
+   *
+   * @param optimization the option for gcc. Optimizing saves time only in a complete search
+   */
+  private static String verify(Path folder, String model, String optimization, String... switches)
+      throws IOException, InterruptedException {
+    String file = model + ".pml";
+    Files.copy(ModuleFiles.path("src/test/spin", file), folder.resolve(file));
+    List<String> generate = new ArrayList<>(List.of("spin"));
+    generate.addAll(List.of(switches));
+    generate.addAll(List.of("-a", file));
+    run(folder, generate);
+    run(folder, List.of("gcc", optimization, "-DSAFETY", "-DMEMLIM=512", "-o", "pan", "pan.c"));
+    return run(folder, List.of("./pan", "-m100000", "-w22", "-n"));
+  }
+
+  private static String run(Path folder, List<String> command)
+      throws IOException, InterruptedException {
+    Path log = folder.resolve("output.txt");
+    List<String> lowPriority = new ArrayList<>(List.of("nice"));
+    lowPriority.addAll(command);
+    Process process =
+        new ProcessBuilder(lowPriority)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+          .as("%s ends within %d s", command, TIMEOUT_SECONDS)
+          .isTrue();
+      String output = Files.readString(log);
+      assertThat(process.exitValue()).as("Exit code of %s: %s", command, output).isZero();
+      return output;
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}
