@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
@@ -44,6 +45,7 @@ final class LeaseActor implements Executor, Timers {
   private final LeaseProtocol protocol;
   private final ActorRef<Object> actor;
   private MembershipView view;
+  private boolean shutDown;
 
   private LeaseActor(
       ActorSystem<?> system,
@@ -58,7 +60,10 @@ final class LeaseActor implements Executor, Timers {
             self, majority, terms, this, new ClusterEnvironment(system, self, clock, this));
     this.actor =
         system.systemActorOf(
-            Behaviors.receiveMessage(this::receive),
+            Behaviors.receive(Object.class)
+                .onAnyMessage(this::receive)
+                .onSignal(PostStop.class, signal -> onPostStop())
+                .build(),
             NAME,
             DispatcherSelector.fromConfig(DISPATCHER));
   }
@@ -89,15 +94,27 @@ final class LeaseActor implements Executor, Timers {
       } else if (message instanceof ClusterDomainEvent event) {
         onEvent(event);
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError | LinkageError e) {
       // The actor must go on, because nothing else would stop this node's work in time.
       LOG.error("The lease protocol failed to process a {}", message.getClass().getName(), e);
     }
     return Behaviors.same();
   }
 
+  private Behavior<Object> onPostStop() {
+    protocol.onTerminated(Timers.system());
+    return Behaviors.same();
+  }
+
   private void onEvent(ClusterDomainEvent event) {
-    MembershipView next = ClusterEvents.apply(view, event, Instant.EPOCH);
+    if (shutDown) {
+      return;
+    }
+    // When this node's cluster extension shuts down, it reports the removal of every member. The
+    // protocol must not revoke them.
+    shutDown = event.equals(ClusterEvent.getClusterShuttingDownInstance());
+    MembershipView next =
+        shutDown ? view.without(view.self()) : ClusterEvents.apply(view, event, Instant.EPOCH);
     if (next.version() > view.version()) {
       view = next;
       protocol.onView(next);

@@ -9,7 +9,9 @@ import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** A test of whether a node's cluster port refuses connections, which suggests a dead process. */
 final class PortProbe {
@@ -18,7 +20,12 @@ final class PortProbe {
 
   /** Probes use their own threads, because the application can exhaust the blocking dispatcher. */
   private static final Executor THREADS =
-      Executors.newCachedThreadPool(
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          3,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
           task -> {
             Thread thread = new Thread(task, "actormesh-port-probe");
             thread.setDaemon(true);

@@ -4,6 +4,8 @@ import static io.actormesh.membership.lease.LeaseClock.FOREVER;
 import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
 import io.actormesh.membership.lease.Confirmation.Deadline;
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -80,11 +82,14 @@ final class Holder {
   }
 
   /** Records a member's confirmation of the request that this node sent at the given time. */
-  void onConfirmed(Peer peer, long requestedAt, long hold) {
-    if (requestedAt >= distrustedBefore) {
-      // An earlier release removes a node after a fixed time, whatever its lease.
-      long usable = voters.hasEarlierRelease() ? Math.min(hold, usualHold()) : hold;
-      peer.confirmation.add(requestedAt, usable, terms.untilLastCall(usable, voters.size()));
+  void onConfirmed(Peer peer, long requestedAt, long hold, long now) {
+    // An earlier release removes a node after a fixed time, whatever its lease.
+    long usable = voters.hasEarlierRelease() ? Math.min(hold, usualHold()) : hold;
+    long untilLastCall = terms.untilLastCall(usable, voters.size());
+    // A first confirmation that is too late to be of use must not end the excuse of a new member.
+    boolean useful = peer.confirmation.wasReceived() || now <= requestedAt + untilLastCall;
+    if (useful && requestedAt >= distrustedBefore) {
+      peer.confirmation.add(requestedAt, usable, untilLastCall);
     }
   }
 
@@ -194,6 +199,14 @@ final class Holder {
           "Stopping the singleton services and entities of this node, because "
               + reason
               + ". Other nodes may take them over");
+    }
+  }
+
+  /** Schedules the pending halt of a removed node on the given timers. */
+  void haltLater(Timers timers) {
+    if (revoked && halts) {
+      timers.schedule(
+          Duration.ofMillis(Math.max(0, haltAt() - clock.now())), () -> haltIfRunning(0));
     }
   }
 

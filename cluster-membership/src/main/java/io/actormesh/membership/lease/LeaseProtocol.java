@@ -155,11 +155,19 @@ public final class LeaseProtocol {
     return confirms;
   }
 
+  /**
+   * Moves the halt of a removed node to other timers, because this protocol's timers have stopped.
+   * Call no method but {@link #isHeld} afterward.
+   */
+  public void onTerminated(Timers lasting) {
+    holder.haltLater(lasting);
+  }
+
   private void onEcho(Peer peer, Echo echo, long now) {
     peer.link.onEcho(echo.sentAt(), echo.delay(), now);
     peer.confirmation.extendContact(echo.sentAt() + terms.acceptablePause() + echo.extension());
     if (echo.hold() > 0) {
-      holder.onConfirmed(peer, echo.sentAt(), echo.hold());
+      holder.onConfirmed(peer, echo.sentAt(), echo.hold(), now);
     }
   }
 
@@ -207,6 +215,7 @@ public final class LeaseProtocol {
     boolean needsToken =
         takeovers.isAnyWaiting()
             && holder.isHeld()
+            && revocations.areKnown(now)
             && revocations.haveAllStopped()
             && takeovers.proceed(now);
     boolean urgent = needsToken || suspended || (wasPaused && isWaitingForResponses(now));

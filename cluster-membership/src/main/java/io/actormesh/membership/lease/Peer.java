@@ -36,6 +36,9 @@ final class Peer {
   /** Whether this node has revoked the peer. */
   boolean revoked;
 
+  /** Whether the peer has left the cluster gracefully. */
+  boolean left;
+
   /** The time since which gossip has shown the peer as unreachable or down without a break. */
   long shunnedSince = LeaseClock.FOREVER;
 

@@ -10,6 +10,7 @@ import io.actormesh.membership.lease.LeaseHeartbeat.Request;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The votes on one member that this node will never confirm again. */
@@ -43,6 +44,10 @@ final class Revocation {
   /** The last time at which the member was in the view, or a peer was waiting for its lease. */
   long neededAt;
 
+  /** Whether this node is sure to know all voters, which a node that has just joined is not. */
+  boolean knowsVoters;
+
+  private final long revokedAt;
   private final Map<NodeId, Ballot> ballots = new HashMap<>();
   private @Nullable Peer subject;
 
@@ -51,6 +56,7 @@ final class Revocation {
 
   Revocation(NodeId member, long now) {
     this.member = member;
+    this.revokedAt = now;
     this.neededAt = now;
   }
 
@@ -101,14 +107,22 @@ final class Revocation {
   }
 
   /**
-   * Returns whether the confirmations of all remaining members have expired. That must do if the
-   * member was removed without a majority, as when the lower of two nodes restarts at its address.
+   * Returns whether the confirmations of all members have expired, except those of members that
+   * were removed too. That must do if the member was removed without a majority, as when the lower
+   * of two nodes restarts at its address.
+   *
+   * @param longestWait the time after which a former member that has not voted is ignored
    */
-  boolean hasExpiredOnAll(Electorate remaining, long time) {
-    return ownBallot(true).expiresAt() <= time
+  boolean hasExpiredOnAll(Electorate remaining, long longestWait, long now) {
+    Predicate<Peer> expired = peer -> ballot(peer).expiresAt() <= now;
+    boolean formerVoted =
+        electorate != null
+            && electorate.peers().stream().allMatch(expired.or(peer -> peer.revoked && !peer.left));
+    return (formerVoted || now - revokedAt > longestWait)
+        && ownBallot(true).expiresAt() <= now
         && remaining.peers().stream()
             .filter(peer -> peer.status() == MemberStatus.UP)
-            .allMatch(peer -> ballot(peer).expiresAt() <= time);
+            .allMatch(expired);
   }
 
   private Ballot ballot(Peer voter) {

@@ -35,6 +35,7 @@ final class Revocations {
   private final LeaseTerms terms;
   private final LeaseEnvironment environment;
   private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
+  private boolean known;
   private boolean hasNews;
 
   Revocations(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
@@ -50,6 +51,7 @@ final class Revocations {
       revocation = new Revocation(member, now);
       all.put(member, revocation);
       hasNews = true;
+      revocation.knowsVoters = voters.isEstablished(now);
       Peer peer = voters.peer(member);
       if (peer != null) {
         revocation.onSeen(peer, voters.electorate());
@@ -73,12 +75,12 @@ final class Revocations {
     for (Peer peer : departed) {
       if (!peer.revoked) {
         // Pekko removes a reachable exiting member only after it has reported that it is done.
-        boolean left =
+        peer.left =
             peer.status() == MemberStatus.EXITING && previous.selfStatus() == MemberStatus.UP;
         Revocation revocation = all.computeIfAbsent(peer.id, id -> new Revocation(id, now));
         revocation.onSeen(peer, previous);
-        revocation.stopped |= left;
-        hasNews |= !left;
+        revocation.stopped |= peer.left;
+        hasNews |= !peer.left;
       }
     }
     for (Peer peer : voters.peers()) {
@@ -110,13 +112,17 @@ final class Revocations {
     all.values()
         .removeIf(revocation -> revocation.stopped && now - revocation.neededAt > MEMORY_MILLIS);
     boolean established = voters.isEstablished(now);
+    long longest = terms.removalTime() + terms.longestHold();
     for (Revocation revocation : all.values()) {
       Peer peer = voters.peer(revocation.member);
+      // Until the member is down, another one can join and confirm it.
+      boolean isDown = peer == null || peer.status() == MemberStatus.DOWN;
+      revocation.knowsVoters |= established && !isDown;
       if (!revocation.stopped) {
         addVotesOfEarlierReleases(revocation, isHeard, now);
         revocation.stopped =
-            revocation.hasExpired(established, now)
-                || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), now));
+            (isDown && revocation.knowsVoters && revocation.hasExpired(established, now))
+                || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
       }
       if (peer != null) {
         revocation.neededAt = now;
@@ -172,7 +178,10 @@ final class Revocations {
                     ? "its port refuses connections"
                     : "it cannot exchange messages with all other nodes"));
       }
-      environment.down(peer.id);
+      // Pekko downs by address, where the next incarnation may already have joined.
+      if (peer.status() != MemberStatus.DOWN) {
+        environment.down(peer.id);
+      }
       environment.markUnreachable(peer.id);
     }
   }
@@ -191,6 +200,18 @@ final class Revocations {
   /** Returns whether the leases of all revoked members have ended. */
   boolean haveAllStopped() {
     return all.isEmpty() || all.values().stream().allMatch(revocation -> revocation.stopped);
+  }
+
+  /** Returns whether this node has learned of the revocations that preceded its join. */
+  boolean areKnown(long now) {
+    known =
+        known
+            || !voters.isCountBased()
+            || now - voters.joinedAt() > terms.longestHold()
+            || voters.peers().stream()
+                .filter(peer -> peer.status() == MemberStatus.UP && !peer.isEarlierRelease)
+                .allMatch(peer -> peer.revoked || peer.request() != null);
+    return known;
   }
 
   /** Returns whether a member has been revoked since the last call. */

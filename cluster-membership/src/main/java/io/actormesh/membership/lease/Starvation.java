@@ -36,7 +36,8 @@ final class Starvation {
     long overdue =
         electorate.lowest(
             peer -> Math.max(peer.link.roundTrip(), peer.link.silence(now) - interval));
-    current = Math.max(measured, terms.extension(overdue));
+    // The silence of the only other member is no sign of starvation.
+    current = electorate.size() > 2 ? Math.max(measured, terms.extension(overdue)) : measured;
   }
 
   /**

@@ -94,8 +94,8 @@ public final class NonBlockingLogger {
         new ThreadPoolExecutor(
             1,
             1,
-            1,
-            TimeUnit.MINUTES,
+            2,
+            TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_PENDING_MESSAGES),
             task -> {
               Thread thread = new Thread(task, "actormesh-log");

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the calls in flight to a paused node, with the acceptable pause of a production node. */
 @Tag("extended")
-@MeshTest(nodes = 3, config = "actormesh.cluster.failure-detector.acceptable-pause = 5 s")
+@MeshTest(
+    nodes = 3,
+    config =
+        "actormesh.cluster { failure-detector.acceptable-pause = 5 s, split-brain.stable-after = 3 s }")
 class PausedNodeTest {
 
   sealed interface Command {}
