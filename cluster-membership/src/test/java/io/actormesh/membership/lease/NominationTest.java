@@ -45,7 +45,8 @@ class NominationTest {
     }
     for (String link : links.split(" ", -1)) {
       List<NodeId> subject = List.of(id(link.substring(2)));
-      nomination.report(id(link.substring(0, 1)), subject, link.contains("-") ? subject : List.of());
+      nomination.report(
+          id(link.substring(0, 1)), subject, link.contains("-") ? subject : List.of());
     }
 
     String selected =

@@ -77,13 +77,19 @@ class RollingRestartTest {
     available.addAll(nodes);
     KeepAliveLoad load =
         KeepAliveLoad.start(clients(nodes), this::nextAvailableNode, this::nextRequest);
-    await().atMost(TIMEOUT).until(() -> load.count() > 200);
-    long startNanos = System.nanoTime();
-    for (int i = 0; i < times * NODES; i++) {
-      nodes.set(i % NODES, restart(mesh, nodes, i));
+    double seconds;
+    int responses;
+    try {
+      await().atMost(TIMEOUT).until(() -> load.count() > 200);
+      long startNanos = System.nanoTime();
+      for (int i = 0; i < times * NODES; i++) {
+        nodes.set(i % NODES, restart(mesh, nodes, i));
+      }
+      seconds = (System.nanoTime() - startNanos) / 1e9;
+    } finally {
+      // The clients would otherwise keep a core busy during all later tests of this JVM.
+      responses = load.stop();
     }
-    double seconds = (System.nanoTime() - startNanos) / 1e9;
-    int responses = load.stop();
 
     List<Entry> entries =
         mesh.nodes().stream().flatMap(n -> Ledger.read(n.log()).stream()).toList();

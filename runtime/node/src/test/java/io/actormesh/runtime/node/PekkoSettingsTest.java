@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.pekko.ControlJackson;
 import io.actormesh.membership.pekko.PekkoDefaults;
-import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.test.OpenSsl;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
