@@ -2,13 +2,12 @@ package io.actormesh.membership.lease;
 
 import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
-import java.util.Arrays;
-import java.util.function.ToLongFunction;
+import java.util.function.LongBinaryOperator;
 
 /** The deadlines that follow from all confirmations that one member has given this node. */
 final class Confirmation {
 
-  /** A deadline of a lease, in the order in which they pass. */
+  /** A deadline of a lease. */
   enum Deadline {
     /** The time after which no call may start. */
     LAST_CALL,
@@ -20,8 +19,38 @@ final class Confirmation {
     CONTACT
   }
 
-  private final long[] deadlines = {NEVER, NEVER, NEVER, NEVER};
-  private final long[] excusedUntil = {NEVER, NEVER, NEVER, NEVER};
+  private record Deadlines(long lastCall, long stop, long halt, long contact) {
+
+    static final Deadlines NONE = new Deadlines(NEVER, NEVER, NEVER, NEVER);
+
+    static Deadlines of(long from, long hold, long untilLastCall) {
+      return new Deadlines(
+          from + untilLastCall,
+          from + LeaseTerms.untilStop(hold),
+          from + LeaseTerms.untilHalt(hold),
+          from + untilLastCall);
+    }
+
+    Deadlines combine(Deadlines other, LongBinaryOperator choice) {
+      return new Deadlines(
+          choice.applyAsLong(lastCall, other.lastCall),
+          choice.applyAsLong(stop, other.stop),
+          choice.applyAsLong(halt, other.halt),
+          choice.applyAsLong(contact, other.contact));
+    }
+
+    long get(Deadline deadline) {
+      return switch (deadline) {
+        case LAST_CALL -> lastCall;
+        case STOP -> stop;
+        case HALT -> halt;
+        case CONTACT -> contact;
+      };
+    }
+  }
+
+  private Deadlines confirmed = Deadlines.NONE;
+  private Deadlines excused = Deadlines.NONE;
   private boolean received;
 
   /**
@@ -32,26 +61,25 @@ final class Confirmation {
    */
   void add(long requestedAt, long hold, long untilLastCall) {
     received = true;
-    Arrays.fill(excusedUntil, NEVER);
-    extend(deadlines, requestedAt, hold, untilLastCall);
+    excused = Deadlines.NONE;
+    confirmed = confirmed.combine(Deadlines.of(requestedAt, hold, untilLastCall), Math::max);
   }
 
   /** Lets this node ignore a new member for a hold time, so that it has the time to respond. */
   void excuse(long now, long hold, long untilLastCall) {
-    extend(excusedUntil, now, hold, untilLastCall);
+    excused = Deadlines.of(now, hold, untilLastCall);
   }
 
   /** Records that the member will not suspect this node before the given time. */
   void extendContact(long until) {
-    raise(deadlines, Deadline.CONTACT, until);
+    confirmed = confirmed.combine(new Deadlines(NEVER, NEVER, NEVER, until), Math::max);
   }
 
-  /** Moves each deadline forward to the given time, if that is earlier. */
-  void limit(ToLongFunction<Deadline> latest) {
-    for (Deadline deadline : Deadline.values()) {
-      lower(deadlines, deadline, latest.applyAsLong(deadline));
-      lower(excusedUntil, deadline, latest.applyAsLong(deadline));
-    }
+  /** Shortens all deadlines to at most those of a confirmation with the given values. */
+  void limit(long from, long hold, long untilLastCall) {
+    Deadlines latest = Deadlines.of(from, hold, untilLastCall);
+    confirmed = confirmed.combine(latest, Math::min);
+    excused = excused.combine(latest, Math::min);
   }
 
   boolean wasReceived() {
@@ -59,25 +87,10 @@ final class Confirmation {
   }
 
   long at(Deadline deadline) {
-    return deadlines[deadline.ordinal()];
+    return confirmed.get(deadline);
   }
 
   long excusedUntil(Deadline deadline) {
-    return excusedUntil[deadline.ordinal()];
-  }
-
-  private static void extend(long[] times, long from, long hold, long untilLastCall) {
-    raise(times, Deadline.LAST_CALL, from + untilLastCall);
-    raise(times, Deadline.STOP, from + LeaseTerms.untilStop(hold));
-    raise(times, Deadline.HALT, from + LeaseTerms.untilHalt(hold));
-    raise(times, Deadline.CONTACT, from + untilLastCall);
-  }
-
-  private static void raise(long[] times, Deadline deadline, long time) {
-    times[deadline.ordinal()] = Math.max(times[deadline.ordinal()], time);
-  }
-
-  private static void lower(long[] times, Deadline deadline, long time) {
-    times[deadline.ordinal()] = Math.min(times[deadline.ordinal()], time);
+    return excused.get(deadline);
   }
 }

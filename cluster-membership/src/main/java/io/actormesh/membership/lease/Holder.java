@@ -100,9 +100,8 @@ final class Holder {
   /** Shortens extended confirmations, because a member of an earlier release has joined. */
   void onEarlierReleaseJoined(long now) {
     long hold = usualHold();
-    Confirmation usual = new Confirmation();
-    usual.add(now, hold, terms.untilLastCall(hold, voters.size()));
-    voters.peers().forEach(peer -> peer.confirmation.limit(usual::at));
+    long untilLastCall = terms.untilLastCall(hold, voters.size());
+    voters.peers().forEach(peer -> peer.confirmation.limit(now, hold, untilLastCall));
   }
 
   /** Discards all confirmations, because more time may have passed than the clock shows. */
@@ -110,7 +109,7 @@ final class Holder {
     distrustedBefore = now;
     lastCallAt = NEVER;
     resumedAt = running ? now : resumedAt;
-    voters.peers().forEach(peer -> peer.confirmation.limit(deadline -> NEVER));
+    voters.peers().forEach(peer -> peer.confirmation.limit(NEVER, 0, 0));
   }
 
   /** Ends the lease for good, because Pekko has downed or removed this node. */
