@@ -3,6 +3,7 @@ package io.actormesh.membership.lease;
 import static io.actormesh.membership.lease.LeaseClock.FOREVER;
 import static io.actormesh.membership.lease.LeaseClock.NEVER;
 import static io.actormesh.membership.quorum.Members.id;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -82,7 +83,10 @@ class ElectorateTest {
       String strategy, String members, String ports, boolean removes) {
     Voters voters = voters(strategy, members);
 
-    assertThat(voters.electorate().removes(voters.peer(id("9")), Stance.FOR, supporters(ports)))
+    assertThat(
+            voters
+                .electorate()
+                .removes(requireNonNull(voters.peer(id("9"))), Stance.FOR, supporters(ports)))
         .isEqualTo(removes);
   }
 
