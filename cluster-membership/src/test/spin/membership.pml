@@ -1,5 +1,5 @@
 /*
- * The safety of the lease protocol while up to two nodes join, or one member leaves.
+ * The safety of the lease protocol while nodes join and leave.
  *
  * The owner runs the work, and Pekko can down and remove it at any time. The successor is any
  * other node, which also covers a successor that adopts another node's Vote.stopped. Only these
@@ -8,7 +8,8 @@
  * This model builds on lease.pml, which shows that a confirmation expires on the owner first. A
  * voter therefore has one state: whether it has revoked the owner and its confirmations have
  * expired. Until then, it supports the owner, and afterward the successor has its vote. A lost or
- * delayed message could only end the lease sooner, or delay the takeover.
+ * delayed message could only end the lease sooner, or delay the takeover. The timeouts in
+ * Revocation.hasExpiredOnAll and Revocations.areKnown stand for the expiry of all confirmations.
  *
  * Each of these switches removes one step, and leads to a counterexample:
  *
@@ -18,14 +19,12 @@
  *   NO_COUNTS_FLAG    The vote of a new member counts while the owner may still excuse it.
  *   NO_FREEZE         The electorate of a revocation follows the views after the owner is down.
  *   NO_WAIT_FOR_ALL   After the removal, a node waits only for its own confirmations.
- *
- * Each of these switches drops an assumption that the code does not enforce, and also leads to a
- * counterexample:
- *
- *   LEAVER_CONFIRMS   A leaving member's confirmation can outlast the removal of the owner.
- *   LATE_DOWN         New voters can be added between the end of the owner's lease and its down.
- *   JOINER_UNINFORMED A node that joins after the removal can miss all heartbeats with the vote.
- *   JOINER_SKIPS      A joining node can skip views, because convergence does not include it.
+ *   NO_FORMER_VOTERS  After the removal, a node waits only for the members that are still up.
+ *   NO_LEFT_FLAG      A member that has left gracefully is ignored like one that was removed.
+ *   NO_WAIT_FOR_DOWN  A majority of votes ends the wait although the owner is still up.
+ *   JOINER_TALLIES    A node that may not know all voters trusts a majority of those that it knows.
+ *   JOINER_TRUSTS_ALL A node that may not know all voters waits only for those that it knows.
+ *   NO_WAIT_FOR_PEERS A new node starts work before it has heard from every member that is up.
  *
  * With FIND_TAKEOVER, a takeover counts as an error, which proves that one is reachable.
  */
@@ -55,8 +54,13 @@ View electorate; /* Revocation.electorate, which is empty if the owner was never
 bool expired[N]; /* The node has revoked the owner, and its confirmations have expired. */
 bool excused[N]; /* Confirmation.excusedUntil on the owner has not passed. */
 bool counts[N];  /* Vote.counts. */
-bool changedAfterDown;
-bool stopped;    /* Revocation.stopped on the successor. */
+bool late[N];    /* The node joined after the removal, so it has no revocation of its own. */
+
+/* The state of the successor. */
+bool unseen[N];      /* It has yet to apply this part of the gossip that moved it to up. */
+bool knowsVoters;    /* Revocation.knowsVoters. */
+bool ignoresLeaver;  /* Peer.revoked && !Peer.left, for the leaver. */
+bool stopped;        /* Revocation.stopped. */
 bool tookOver;
 
 /* Temporary values, which are not part of the state. */
@@ -108,17 +112,40 @@ inline tally(view, self, question) {
   result = inFavor > against || (inFavor == against && ofLowest == FOR)
 }
 
+/* Whether the longest hold time may have passed since the removal. */
+#define HAS_EXPIRED(n) (gossip.at[n] == ABSENT || expired[n])
+#define TIMED_OUT (HAS_EXPIRED(1) && HAS_EXPIRED(2) && HAS_EXPIRED(3) && HAS_EXPIRED(4))
+
 /* Revocation.hasExpiredOnAll. Sets result. */
 inline hasExpiredOnAll() {
-  result = expired[successor];
+#ifdef JOINER_TRUSTS_ALL
+  result = electorate.at[OWNER] != ABSENT;
+#else
+  result = knowsVoters;
+#endif
+#if !defined(NO_WAIT_FOR_ALL) && !defined(NO_FORMER_VOTERS)
+  EACH(i) {
+    result = result && (i == OWNER || !IS_MEMBER(electorate.at[i]) || expired[i] ||
+                        (i == LEAVER && ignoresLeaver))
+  }
+#endif
+  result = (result || TIMED_OUT) && expired[successor];
 #ifndef NO_WAIT_FOR_ALL
   EACH(i) { result = result && (successorView.at[i] != UP || expired[i]) }
 #endif
 }
 
+/* Revocations.areKnown on a successor that has received no vote. Sets result. */
+inline areKnown() {
+  result = true;
+#ifndef NO_WAIT_FOR_PEERS
+  EACH(i) { result = result && (successorView.at[i] != UP || late[i] || TIMED_OUT) }
+#endif
+}
+
 /*
- * Whether a successor that knows of no revocation holds its lease. The initial members would
- * send it their votes, so only the other joiner can support it. Sets result.
+ * Whether a successor that knows of no revocation holds its lease. The earlier members would
+ * send it their votes, so only another late joiner can support it. Sets result.
  */
 inline holdsLeaseUninformed() {
   inFavor = 0;
@@ -128,13 +155,13 @@ inline holdsLeaseUninformed() {
     node = (lowest + i) % N;
     if
     :: successorView.at[node] == UP ->
-       inFavor = inFavor + (node >= members);
-       against = against + (node < members);
+       inFavor = inFavor + late[node];
+       against = against + !late[node];
        ofLowest = (ofLowest == NOBODY -> node : ofLowest)
     :: else
     fi
   }
-  result = inFavor > against || (inFavor == against && ofLowest >= members)
+  result = inFavor > against || (inFavor == against && late[ofLowest])
 }
 
 /* Voters.update on the owner, which stops for good if it sees itself down. */
@@ -143,8 +170,17 @@ inline ownerSees(n) {
   ownerView.at[n] = gossip.at[n]
 }
 
-/* Revocation.onSeen */
+/* Peer.left, for the leaver that is about to disappear from the successor's view. */
+#ifdef NO_LEFT_FLAG
+#define HAS_LEFT false
+#else
+#define HAS_LEFT (successorView.at[LEAVER] == EXITING && successorView.at[successor] == UP)
+#endif
+
+/* Revocations.onView */
 inline successorSees(n) {
+  ignoresLeaver = ignoresLeaver || (n == LEAVER && gossip.at[n] == REMOVED && !HAS_LEFT);
+  unseen[n] = false;
   successorView.at[n] = gossip.at[n];
 #ifdef NO_FREEZE
   electorate.at[n] = (IS_MEMBER(successorView.at[OWNER]) -> gossip.at[n] : electorate.at[n])
@@ -166,40 +202,41 @@ inline welcomeSuccessor() {
 #define SEEN_BY(view) \
   (SEES(view, 0) && SEES(view, 1) && SEES(view, 2) && SEES(view, 3) && SEES(view, 4))
 
-#ifdef JOINER_SKIPS
-#define SUCCESSOR_CONVERGES (gossip.at[successor] == UP)
-#define MAY_JOIN true
-#else
-#define SUCCESSOR_CONVERGES (gossip.at[successor] != ABSENT)
-#define MAY_JOIN (gossip.at[OWNER] != DOWN || !changedAfterDown)
-#endif
-
+/* Convergence does not wait for a joining successor, which can therefore skip views. */
 #ifdef NO_CONVERGENCE
 #define CONVERGED true
 #else
 #define CONVERGED \
   ((gossip.at[OWNER] != UP || SEEN_BY(ownerView)) && \
-   (!SUCCESSOR_CONVERGES || SEEN_BY(successorView)))
+   (gossip.at[successor] != UP || SEEN_BY(successorView)))
 #endif
 
-#ifdef LEAVER_CONFIRMS
-#define MAY_REMOVE true
+/* The conditions under which Revocations.update trusts a majority of the votes. */
+#ifdef NO_WAIT_FOR_DOWN
+#define IS_DOWN true
 #else
-#define MAY_REMOVE (!hasLeaver || expired[LEAVER])
+#define IS_DOWN (successorView.at[OWNER] != UP)
+#endif
+#ifdef JOINER_TALLIES
+#define KNOWS_VOTERS (electorate.at[OWNER] != ABSENT)
+#else
+#define KNOWS_VOTERS knowsVoters
 #endif
 
 /* The leader's actions. A member that is down stays until it is unreachable. */
 inline lead(removesOwner) {
   isAlone = gossip.at[OWNER] == UP;
+  result = gossip.at[successor] == JOINING;
   EACH(i) {
     isAlone = isAlone && (i == OWNER || gossip.at[i] == ABSENT || gossip.at[i] == JOINING);
     stance = (gossip.at[i] == JOINING -> UP
               : (gossip.at[i] == LEAVING -> EXITING
               : (gossip.at[i] == EXITING -> REMOVED : gossip.at[i])));
-    changedAfterDown = changedAfterDown || (gossip.at[OWNER] == DOWN && stance != gossip.at[i]);
-    gossip.at[i] = stance
+    gossip.at[i] = stance;
+    unseen[i] = unseen[i] || (result && !SEES(successorView, i))
   }
   gossip.at[OWNER] = (removesOwner -> REMOVED : gossip.at[OWNER]);
+  unseen[OWNER] = unseen[OWNER] || (result && removesOwner);
   if
   :: isAlone -> EACH(i) { ownerSees(i) }; skip /* The only member that is up is the leader. */
   :: else
@@ -209,8 +246,9 @@ inline lead(removesOwner) {
 inline stepOfNode(n) {
   if
   :: d_step { /* The node joins, and receives the current gossip. */
-       n < nodes && gossip.at[n] == ABSENT && MAY_JOIN ->
+       n < nodes && gossip.at[n] == ABSENT ->
        gossip.at[n] = JOINING;
+       late[n] = gossip.at[OWNER] == REMOVED;
        if
        :: n == successor -> welcomeSuccessor()
        :: else
@@ -238,6 +276,7 @@ active proctype mesh() {
     :: members = 1; nodes = 3
     :: members = 2; nodes = 4
     :: members = 3; nodes = 3; hasLeaver = true
+    :: members = 3; nodes = 4; hasLeaver = true
     :: members = 4; nodes = 4; hasLeaver = true
     :: members = 3; nodes = 5
     fi;
@@ -257,7 +296,7 @@ active proctype mesh() {
         electorate.at[i] = successorView.at[i];
         counts[i] = true
       }
-      skip
+      knowsVoters = successor < members
     }
   }
   do
@@ -273,33 +312,35 @@ active proctype mesh() {
        gossip.at[OWNER] = (result -> UP : DOWN)
      }
   :: d_step { CONVERGED -> lead(false) }
-  :: d_step { CONVERGED && gossip.at[OWNER] == DOWN && MAY_REMOVE -> lead(true) }
+  :: d_step { CONVERGED && gossip.at[OWNER] == DOWN -> lead(true) }
   :: d_step { /* The removal time passes, which ends all excuses (Voters.isEstablished). */
        EACH(i) { excused[i] = false; counts[i] = counts[i] || gossip.at[i] == UP }
        skip
      }
-  :: d_step { /* Revocation.hasExpired, after which Revocations.downIfDue downs the owner. */
-       !stopped && electorate.at[OWNER] != ABSENT && gossip.at[successor] != ABSENT ->
+  :: d_step { /* The successor has been up for the removal time, and the owner is not down. */
+       !knowsVoters && successorView.at[successor] == UP && successorView.at[OWNER] == UP ->
+       result = true;
+       EACH(i) { result = result && !unseen[i] }
+       knowsVoters = result
+     }
+  :: d_step { /* Revocations.update, with a majority of the votes */
+       !stopped && IS_DOWN && KNOWS_VOTERS ->
        tally(electorate, successor, ON_REMOVAL);
-       stopped = result;
-#ifndef LATE_DOWN
-       gossip.at[OWNER] = (stopped && gossip.at[OWNER] == UP -> DOWN : gossip.at[OWNER])
-#endif
+       stopped = result
      }
   :: d_step { /* Revocations.update, after the removal */
        !stopped && successorView.at[OWNER] == REMOVED -> hasExpiredOnAll(); stopped = result
      }
-  :: d_step { /* Takeovers.proceed */
-       stopped && !tookOver && gossip.at[OWNER] == REMOVED && successorView.at[successor] == UP ->
-       tookOver = true
+  :: d_step { /* Takeovers.proceed, here or on a node that has adopted Vote.stopped. */
+       stopped && !tookOver && gossip.at[OWNER] == REMOVED -> tookOver = true
      }
-#ifdef JOINER_UNINFORMED
   :: d_step { /* Takeovers.proceed on a node that knows of no revocation. */
-       !tookOver && electorate.at[OWNER] == ABSENT && successorView.at[successor] == UP ->
+       !tookOver && late[successor] && successorView.at[successor] == UP ->
        holdsLeaseUninformed();
-       tookOver = result
+       tookOver = result;
+       areKnown();
+       tookOver = tookOver && result
      }
-#endif
   :: d_step { /* The owner can run the work whenever it holds its lease. */
        tookOver ->
 #ifdef FIND_TAKEOVER

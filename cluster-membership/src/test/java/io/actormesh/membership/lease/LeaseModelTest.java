@@ -63,17 +63,17 @@ class LeaseModelTest {
     "membership, COUNT_PENDING",
     "membership, NO_COUNTS_FLAG",
     "membership, NO_FREEZE",
-    "membership, NO_WAIT_FOR_ALL"
+    "membership, NO_WAIT_FOR_ALL",
+    "membership, NO_FORMER_VOTERS",
+    "membership, NO_LEFT_FLAG",
+    "membership, NO_WAIT_FOR_DOWN",
+    "membership, JOINER_TALLIES",
+    "membership, JOINER_TRUSTS_ALL",
+    "membership, NO_WAIT_FOR_PEERS"
   })
   void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
       throws Exception {
     assertThat(verify(folder, model, "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"LEAVER_CONFIRMS", "LATE_DOWN", "JOINER_UNINFORMED", "JOINER_SKIPS"})
-  void workRunsTwiceIfAnAssumptionFails(String variant, @TempDir Path folder) throws Exception {
-    assertThat(verify(folder, "membership", "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
   }
 
   /**
