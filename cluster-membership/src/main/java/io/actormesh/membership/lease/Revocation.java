@@ -116,7 +116,8 @@ final class Revocation {
   boolean hasExpiredOnAll(Electorate remaining, long longestWait, long now) {
     Predicate<Peer> expired = peer -> ballot(peer).expiresAt() <= now;
     boolean formerVoted =
-        electorate != null
+        knowsVoters
+            && electorate != null
             && electorate.peers().stream().allMatch(expired.or(peer -> peer.revoked && !peer.left));
     return (formerVoted || now - revokedAt > longestWait)
         && ownBallot(true).expiresAt() <= now

@@ -31,10 +31,14 @@ final class Revocations {
   /** The time for which a vote is repeated after the last sign that someone needs it. */
   private static final long REPEAT_MILLIS = 3_000;
 
+  /** The time for a node that has moved to up to process the other changes of the same gossip. */
+  private static final long SETTLE_MILLIS = 500;
+
   private final Voters voters;
   private final LeaseTerms terms;
   private final LeaseEnvironment environment;
   private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
+  private boolean settled;
   private boolean known;
   private boolean hasNews;
 
@@ -51,7 +55,7 @@ final class Revocations {
       revocation = new Revocation(member, now);
       all.put(member, revocation);
       hasNews = true;
-      revocation.knowsVoters = voters.isEstablished(now);
+      revocation.knowsVoters = settled;
       Peer peer = voters.peer(member);
       if (peer != null) {
         revocation.onSeen(peer, voters.electorate());
@@ -72,11 +76,13 @@ final class Revocations {
    * @param previous the voters of the view that still contained the departed members
    */
   void onView(List<Peer> departed, Electorate previous, long now) {
+    MemberStatus own = previous.selfStatus();
     for (Peer peer : departed) {
       if (!peer.revoked) {
         // Pekko removes a reachable exiting member only after it has reported that it is done.
         peer.left =
-            peer.status() == MemberStatus.EXITING && previous.selfStatus() == MemberStatus.UP;
+            peer.status() == MemberStatus.EXITING
+                && (own == MemberStatus.UP || own == MemberStatus.LEAVING);
         Revocation revocation = all.computeIfAbsent(peer.id, id -> new Revocation(id, now));
         revocation.onSeen(peer, previous);
         revocation.stopped |= peer.left;
@@ -112,12 +118,13 @@ final class Revocations {
     all.values()
         .removeIf(revocation -> revocation.stopped && now - revocation.neededAt > MEMORY_MILLIS);
     boolean established = voters.isEstablished(now);
+    settled = now - voters.upSince() >= SETTLE_MILLIS;
     long longest = terms.removalTime() + terms.longestHold();
     for (Revocation revocation : all.values()) {
       Peer peer = voters.peer(revocation.member);
       // Until the member is down, another one can join and confirm it.
       boolean isDown = peer == null || peer.status() == MemberStatus.DOWN;
-      revocation.knowsVoters |= established && !isDown;
+      revocation.knowsVoters |= settled && !isDown;
       if (!revocation.stopped) {
         addVotesOfEarlierReleases(revocation, isHeard, now);
         revocation.stopped =

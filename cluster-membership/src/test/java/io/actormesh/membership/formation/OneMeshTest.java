@@ -71,7 +71,7 @@ class OneMeshTest {
         case 1, 2, 3 -> side[node] = 1 - side[node];
         case 4 -> Arrays.fill(side, 0);
         case 5, 6 -> up[node] = true;
-        default -> setDisk(node, State.values()[type - 7]);
+        default -> setDisk(node, List.of(State.values()).get(type - 7));
       }
       settle();
     }
