@@ -81,7 +81,7 @@ public record LeaseTerms(
 
   /** Returns the age of the latest confirmation from which a link is broken. */
   long brokenAfter(int members) {
-    return 2 * interval(members) + removalTime();
+    return lateAfter(members) + removalTime();
   }
 
   /** Returns the usual time from a failure until the removal of the node. */

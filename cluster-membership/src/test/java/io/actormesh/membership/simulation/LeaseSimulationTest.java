@@ -37,12 +37,12 @@ class LeaseSimulationTest {
     "KILL, 6500",
     "KILL_AND_RESTART, 6500",
     "FIREWALL, 6500",
-    "BAD_NODE, 14000",
-    "SPLIT_OLDEST, 14000",
-    "LONG_PAUSE, 14000",
-    "SATURATED, 14000",
-    "BLOCKED_LOG, 14000",
-    "PARTIAL, 20000",
+    "BAD_NODE, 15000",
+    "SPLIT_OLDEST, 15000",
+    "LONG_PAUSE, 15000",
+    "SATURATED, 15000",
+    "BLOCKED_LOG, 15000",
+    "PARTIAL, 21000",
     "BLACK_HOLE, 30000"
   })
   void workMovesInTime(Scenario scenario, long maxMillis) {
