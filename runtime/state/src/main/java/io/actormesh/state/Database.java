@@ -99,7 +99,10 @@ enum Database {
       case POSTGRESQL -> "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
       case MARIADB, MYSQL ->
           "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000";
-      case SQLSERVER -> "SELECT DATEDIFF_BIG(MILLISECOND, '19700101', SYSUTCDATETIME())";
+      case SQLSERVER ->
+          "SELECT CAST(DATEDIFF(DAY, '19700101', t) AS BIGINT) * 86400000"
+              + " + DATEDIFF(MILLISECOND, CAST(t AS DATE), t)"
+              + " FROM (SELECT SYSUTCDATETIME() AS t) AS clock";
       case ORACLE ->
           "SELECT ROUND((CAST(SYS_EXTRACT_UTC(SYSTIMESTAMP) AS DATE) - DATE '1970-01-01') * 86400)"
               + " * 1000 + TO_NUMBER(TO_CHAR(SYSTIMESTAMP, 'FF3')) FROM dual";
