@@ -164,7 +164,7 @@ inline holdsLeaseUninformed() {
   result = inFavor > against || (inFavor == against && late[ofLowest])
 }
 
-/* Voters.update on the owner, which stops for good if it sees itself down. */
+/* Voters.update on the owner, which stops permanently if it sees itself down. */
 inline ownerSees(n) {
   excused[n] = excused[n] || (ownerView.at[n] == ABSENT && gossip.at[n] == JOINING);
   ownerView.at[n] = gossip.at[n]

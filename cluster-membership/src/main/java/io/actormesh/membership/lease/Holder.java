@@ -112,13 +112,13 @@ final class Holder {
     voters.peers().forEach(peer -> peer.confirmation.limit(NEVER, 0, 0));
   }
 
-  /** Ends the lease for good, because Pekko has downed or removed this node. */
+  /** Ends the lease permanently, because Pekko has downed or removed this node. */
   void onRemoved(long now) {
     downed = true;
     onRevoked(now);
   }
 
-  /** Ends the lease for good. */
+  /** Ends the lease permanently. */
   void onRevoked(long now) {
     if (!revoked) {
       revoked = true;

@@ -18,7 +18,7 @@ public interface LeaseEnvironment {
   /** Tests whether the member's cluster port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> refused);
 
-  /** Marks another member as unreachable in Pekko's gossip, for good. */
+  /** Marks another member as permanently unreachable in Pekko's gossip. */
   void markUnreachable(NodeId member);
 
   /** Downs a member, which may be this node. Pekko removes it once it is unreachable. */

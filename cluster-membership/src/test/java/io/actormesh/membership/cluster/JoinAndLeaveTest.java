@@ -83,6 +83,23 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  void nodeWhoseClusterExtensionShutsDownRevokesNoOtherMember() {
+    Membership first = startAndJoin(node("first"));
+    Membership second = startAndJoin(node("second"));
+    TestNode stopping = node("stopping");
+    startAndJoin(stopping);
+
+    // This is the last step of a graceful exit, at which the node can still send heartbeats.
+    org.apache.pekko.cluster.Cluster.get(stopping.system).shutdown();
+
+    for (Membership survivor : List.of(first, second)) {
+      await().atMost(TIMEOUT).until(() -> survivor.view().member(stopping.id()).isEmpty());
+      await().atMost(TIMEOUT).until(survivor.lease()::isHeld);
+      assertThat(survivor.view().members()).hasSize(2);
+    }
+  }
+
+  @Test
   void nodeRestartedAtSameAddressIsNewIncarnation() {
     Membership first = startAndJoin(node("first"));
     TestNode witness = node("witness");

@@ -103,7 +103,7 @@ final class ClusterDaemon {
     }
   }
 
-  /** Marks another member as unreachable for good. */
+  /** Marks another member as permanently unreachable. */
   void terminate(Node member) {
     if (isMember(member) && !state().entry(node.index).terminated().get(member.index)) {
       GossipState.Entry own = state().entry(node.index);

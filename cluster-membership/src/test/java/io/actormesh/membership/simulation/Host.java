@@ -42,7 +42,7 @@ interface Host {
   /** Marks a member as down, which may be this node. */
   void down(NodeId member);
 
-  /** Marks another member as unreachable for good. */
+  /** Marks another member as permanently unreachable. */
   void terminate(NodeId member);
 
   /**

@@ -154,7 +154,7 @@ final class Work {
     }
   }
 
-  /** Stops the work for good, and then leaves the cluster. */
+  /** Stops the work permanently, and then leaves the cluster. */
   void drain(Duration within) {
     draining = true;
     stop(within);
