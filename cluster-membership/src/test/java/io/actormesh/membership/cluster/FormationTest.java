@@ -5,6 +5,7 @@ import static io.actormesh.membership.cluster.TestNode.offering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.Config;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.FormationMethod;
@@ -13,12 +14,15 @@ import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.ListedNodes;
+import io.actormesh.membership.lease.LeaseTerms;
+import io.actormesh.membership.quorum.Majority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -171,8 +175,12 @@ class FormationTest {
     FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
     Membership mesh = first.start(seeds);
     TestNode.join(mesh);
-    // This member takes part in gossip, but has no actor that answers probes.
+    // This member takes part in gossip and in the lease, but has no actor that answers probes.
     TestNode silent = node("silent");
+    Config config = silent.system.settings().config();
+    Majority majority = Majority.of(config.getConfig("pekko.cluster.split-brain-resolver"));
+    LeaseActor.start(
+        silent.system, silent.id(), majority, LeaseTerms.of(config), InstantSource.system());
     Cluster.get(silent.system)
         .manager()
         .tell(new Join(Cluster.get(first.system).selfMember().address()));
