@@ -166,8 +166,12 @@ final class Revocations {
     }
     // An earlier release starts the work of a removed member without waiting for its lease.
     long lead = voters.hasEarlierRelease() ? 0 : terms.downingLead();
+    // A member that an operator has downed is removed at once, because its vote may be missing from
+    // the majority of the others.
     if (revocation.decidedAt == FOREVER
-        && (revocation.stopped || revocation.hasExpired(voters.isEstablished(now), now + lead))) {
+        && (peer.status() == MemberStatus.DOWN
+            || revocation.stopped
+            || revocation.hasExpired(voters.isEstablished(now), now + lead))) {
       revocation.decidedAt = now;
     }
     // Concurrent changes would delay the convergence of gossip, so one node goes first.

@@ -10,13 +10,14 @@ package io.actormesh.membership.lease;
  */
 final class Starvation {
 
-  /** A delay counts for one to two such periods, because load comes in bursts. */
-  private static final long PERIOD_MILLIS = 15_000;
+  /**
+   * The half-life of a peak. Load comes in bursts, but one pause must not slow a failover for long.
+   */
+  private static final double HALF_LIFE_MILLIS = 5_000;
 
   private final LeaseTerms terms;
-  private long periodEndsAt;
-  private long peak;
-  private long previousPeak;
+  private long updatedAt;
+  private double peak;
   private long current;
   private volatile long measured;
 
@@ -25,14 +26,11 @@ final class Starvation {
   }
 
   void update(Electorate electorate, long timerDelay, long now) {
-    if (now >= periodEndsAt) {
-      periodEndsAt = now + PERIOD_MILLIS;
-      previousPeak = peak;
-      peak = 0;
-    }
+    long lag = Math.max(timerDelay, electorate.lowest(peer -> peer.link.roundTrip()));
+    peak = Math.max(lag, peak * Math.pow(0.5, (now - updatedAt) / HALF_LIFE_MILLIS));
+    updatedAt = now;
+    measured = terms.extension((long) peak);
     long interval = terms.interval(electorate.size());
-    peak = Math.max(peak, Math.max(timerDelay, electorate.lowest(peer -> peer.link.roundTrip())));
-    measured = terms.extension(Math.max(peak, previousPeak));
     long overdue =
         electorate.lowest(
             peer -> Math.max(peer.link.roundTrip(), peer.link.silence(now) - interval));

@@ -61,6 +61,18 @@ class LeaseSimulationTest {
   }
 
   @Test
+  void earlierPauseOfAMajorityDoesNotDelayAFailover() {
+    for (long seed : Simulation.seeds(10)) {
+      Schedule schedule =
+          new Schedule("pause, then crash", seed, 3).pause(2, 4_000).pause(3, 4_000);
+
+      Outcome outcome = run(schedule.waitSeconds(40).kill(1).waitSeconds(40));
+
+      assertThat(outcome.failoverMillis()).as("%s", outcome).isBetween(40_000L, 46_500L);
+    }
+  }
+
+  @Test
   void slowJoinersDoNotCostTheFirstNodeItsLease() {
     for (long seed : Simulation.seeds(10)) {
       Schedule schedule = new Schedule("slow joiners", seed, 3).absent(2).absent(3);

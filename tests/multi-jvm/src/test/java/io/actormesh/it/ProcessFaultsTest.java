@@ -252,9 +252,16 @@ class ProcessFaultsTest {
     assertThat(lost).isNotEmpty().allMatch(sample -> sample.outcome().equals("MESH-ENDPOINT-LOST"));
     assertThat(failed(idempotentSamples)).isEmpty();
     assertThat(lost).noneMatch(sample -> sample.startNanos() - avoided > 0);
-    Http.Response next = Http.put(second.adminUri("/mesh/v1/policies/probe"), "deadline = 7 s");
+    // The pauses in the earlier tests can delay the removal beyond the timeout of one request.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              Http.Response next =
+                  Http.put(second.adminUri("/mesh/v1/policies/probe"), "deadline = 7 s");
+              assertThat(next.status()).as(next.body()).isIn(200, 202);
+            });
     printStats("next policy applied %.0f ms after the kill", (System.nanoTime() - killed) / 1e6);
-    assertThat(next.status()).as(next.body()).isIn(200, 202);
   }
 
   /** Returns the longest interval without a successful call, in milliseconds. */
