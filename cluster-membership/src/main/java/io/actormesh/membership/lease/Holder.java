@@ -136,7 +136,7 @@ final class Holder {
     updatedAt = now;
     if (!revoked && voters.hasJoined()) {
       renew(now);
-      isolatedFor = now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
+      isolatedFor = now > lastCallAt && now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
     }
     long haltAt = halts ? haltAt() : FOREVER;
     if (now >= haltAt) {

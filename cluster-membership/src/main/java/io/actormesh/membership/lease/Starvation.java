@@ -1,5 +1,7 @@
 package io.actormesh.membership.lease;
 
+import java.util.function.ToLongFunction;
+
 /**
  * The time by which this node extends leases and timeouts because the mesh is slow.
  *
@@ -26,16 +28,26 @@ final class Starvation {
   }
 
   void update(Electorate electorate, long timerDelay, long now) {
-    long lag = Math.max(timerDelay, electorate.lowest(peer -> peer.link.roundTrip()));
-    peak = Math.max(lag, peak * Math.pow(0.5, (now - updatedAt) / HALF_LIFE_MILLIS));
+    long interval = terms.interval(electorate.size());
+    long roundTrip = lag(electorate, peer -> peer.link.roundTrip());
+    long overdue =
+        lag(electorate, peer -> Math.max(peer.link.roundTrip(), peer.link.silence(now) - interval));
+    double faded = peak * Math.pow(0.5, (now - updatedAt) / HALF_LIFE_MILLIS);
+    peak = Math.max(faded, Math.max(timerDelay, roundTrip));
     updatedAt = now;
     measured = terms.extension((long) peak);
-    long interval = terms.interval(electorate.size());
-    long overdue =
-        electorate.lowest(
-            peer -> Math.max(peer.link.roundTrip(), peer.link.silence(now) - interval));
     // The silence of the only other member is no sign of starvation.
     current = electorate.size() > 2 ? Math.max(measured, terms.extension(overdue)) : measured;
+  }
+
+  /** Returns the delay of the fastest majority, or zero if no member is slow enough to matter. */
+  private long lag(Electorate electorate, ToLongFunction<Peer> delay) {
+    for (Peer peer : electorate.peers()) {
+      if (terms.extension(delay.applyAsLong(peer)) > 0) {
+        return electorate.lowest(delay);
+      }
+    }
+    return 0;
   }
 
   /**

@@ -96,10 +96,8 @@ class LeaseModelTest {
   private static String run(Path folder, List<String> command)
       throws IOException, InterruptedException {
     Path log = folder.resolve("output.txt");
-    List<String> lowPriority = new ArrayList<>(List.of("nice"));
-    lowPriority.addAll(command);
     Process process =
-        new ProcessBuilder(lowPriority)
+        new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())

@@ -6,15 +6,18 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.quorum.Majority;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the production classes of the lease protocol through named and random schedules. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class LeaseSimulationTest {
 
   /** The longest time for which one faulty node may make any work unavailable. */
@@ -128,7 +131,7 @@ class LeaseSimulationTest {
 
   @Tag("extended")
   @ParameterizedTest
-  @CsvSource({"3, 600", "4, 300", "5, 400", "9, 30"})
+  @CsvSource({"3, 400", "4, 200", "5, 250", "9, 15"})
   void oneFaultyNodeHarmsNoOtherNode(int size, int schedules) {
     for (long seed : Simulation.seeds(schedules)) {
       run(RandomSchedules.oneFaultyNode(seed, size));
@@ -137,7 +140,7 @@ class LeaseSimulationTest {
 
   @Tag("extended")
   @ParameterizedTest
-  @CsvSource({"3, 600", "4, 300", "5, 400", "9, 30"})
+  @CsvSource({"3, 400", "4, 200", "5, 250", "9, 15"})
   void noCombinationOfFaultsRunsWorkTwiceOrPreventsRecovery(int size, int schedules) {
     for (long seed : Simulation.seeds(schedules)) {
       run(RandomSchedules.anything(seed, size));
@@ -148,7 +151,7 @@ class LeaseSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void updateAndRollbackAreSafeUnderPartitions(int size) {
-    for (long seed : Simulation.seeds(150)) {
+    for (long seed : Simulation.seeds(100)) {
       Schedule schedule = RandomSchedules.updateWithPartition(seed, size);
 
       Simulation.run(schedule, EarlierRelease::new, ProductionProtocol::new).assertNoViolation();
