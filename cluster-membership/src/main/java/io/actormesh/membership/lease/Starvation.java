@@ -33,7 +33,7 @@ final class Starvation {
     long overdue =
         lag(electorate, peer -> Math.max(peer.link.roundTrip(), peer.link.silence(now) - interval));
     double faded = peak * Math.pow(0.5, (now - updatedAt) / HALF_LIFE_MILLIS);
-    peak = Math.max(faded, Math.max(timerDelay, roundTrip));
+    peak = Math.max(faded, (double) Math.max(timerDelay, roundTrip));
     updatedAt = now;
     measured = terms.extension((long) peak);
     // The silence of the only other member is no sign of starvation.
