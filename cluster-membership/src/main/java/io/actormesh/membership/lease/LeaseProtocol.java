@@ -135,7 +135,7 @@ public final class LeaseProtocol {
     boolean isNews =
         onOpinions(peer, Objects.requireNonNullElse(heartbeat.opinions(), Opinions.NONE), now);
     if (heartbeat.urgent()) {
-      // The first response asks for one in return, so that both nodes are confirmed at once.
+      // The first response is urgent too, so that both nodes are confirmed without delay.
       boolean urgent = echo == null && !peer.confirmation.wasReceived();
       heartbeats.send(peer, opinions(now), takeovers.highestToken(), urgent, false, now);
     }
