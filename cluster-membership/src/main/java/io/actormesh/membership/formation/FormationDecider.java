@@ -284,7 +284,8 @@ final class FormationDecider implements Extension {
   private synchronized Set<String> nodesToProbe(FormationCandidates candidates) {
     Set<String> nodes = new HashSet<>(candidates.nodes());
     Stream.concat(Stream.of(knownMesh()), lastResults.values().stream().map(ProbeResult::known))
-        .forEach(mesh -> nodes.addAll(mesh.members().keySet()));
+        .flatMap(KnownMesh::addresses)
+        .forEach(nodes::add);
     return nodes;
   }
 

@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,7 +52,8 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
       long changedAt,
       Map<String, String> members,
       @Nullable String clusterId,
-      @Nullable String self) {}
+      @Nullable String self,
+      @Nullable Set<String> pending) {}
 
   private final Path directory;
 
@@ -85,7 +88,11 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
       throw new IOException("unsupported file format; expected format version " + VERSION);
     }
     return new RememberedCluster(
-        new KnownMesh(content.changedAt(), content.members()),
+        new KnownMesh(
+            content.changedAt(),
+            content.members(),
+            false,
+            Objects.requireNonNullElse(content.pending(), Set.of())),
         Objects.requireNonNullElse(content.clusterId(), ""),
         Objects.requireNonNullElse(content.self(), ""));
   }
@@ -121,7 +128,12 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
     KnownMesh mesh = cluster.mesh();
     Content saved =
         new Content(
-            VERSION, mesh.changedAt(), new TreeMap<>(mesh.members()), cluster.id(), cluster.self());
+            VERSION,
+            mesh.changedAt(),
+            new TreeMap<>(mesh.members()),
+            cluster.id(),
+            cluster.self(),
+            new TreeSet<>(mesh.pending()));
     Path tempFile = Files.createDirectories(directory).resolve(NAME + ".new");
     try (FileChannel file = FileChannel.open(tempFile, CREATE, TRUNCATE_EXISTING, WRITE)) {
       ByteBuffer content = ByteBuffer.wrap(JSON.writeValueAsBytes(saved));

@@ -15,7 +15,11 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/** Updates the file of last known members whenever the membership changes. */
+/**
+ * Updates the file of last known members whenever the membership changes. A node that is joining,
+ * leaving or down is saved as pending immediately. Pekko completes its change only after every
+ * member has seen that status, so the list covers the change before it takes effect.
+ */
 public final class KnownMeshKeeper {
 
   /**
@@ -77,8 +81,23 @@ public final class KnownMeshKeeper {
   public void onChange(Object ignored) {
     if (status().filter(MemberStatus::isUpOrWeaklyUp).isPresent()) {
       agreement.start();
+      savePendingChanges();
     }
     scheduleUpdate();
+  }
+
+  private synchronized void savePendingChanges() {
+    MembershipView current = view.get();
+    if (current.selfMember().filter(self -> self.status().isUpOrWeaklyUp()).isEmpty()) {
+      return;
+    }
+    KnownMesh known = decider.knownMesh();
+    // A node that has just joined has no list of this mesh yet.
+    KnownMesh mesh =
+        known.members().containsKey(current.self().address())
+            ? known
+            : new KnownMesh(clock.millis(), members(current, registry.get()));
+    save(mesh.withChangesOf(current));
   }
 
   private void scheduleUpdate() {
@@ -107,23 +126,29 @@ public final class KnownMeshKeeper {
 
   private synchronized void update() {
     updateScheduled.set(false);
-    Optional<MemberStatus> status = status().filter(now -> now != MemberStatus.DOWN);
+    MembershipView current = view.get();
+    Optional<MemberStatus> status =
+        current.selfMember().map(Member::status).filter(now -> now != MemberStatus.DOWN);
     if (status.isEmpty()) {
       return;
     }
-    Map<String, String> members = members(view.get(), registry.get());
+    Map<String, String> members = members(current, registry.get());
     if (status.get().isUpOrWeaklyUp() && !members.equals(lastSeenMembers)) {
       lastSeenMembers = members;
       scheduleUpdate();
       return;
     }
+    KnownMesh known = decider.knownMesh();
+    boolean sameMembers = members.equals(known.members()) && !known.outdated();
+    KnownMesh mesh = new KnownMesh(sameMembers ? known.changedAt() : clock.millis(), members);
+    // A node that is not up does not vote, and must not wait for the nodes that leave with it.
+    save(status.get().isUpOrWeaklyUp() ? mesh.withChangesOf(current) : mesh);
+  }
+
+  private void save(KnownMesh mesh) {
     RememberedCluster before = decider.remembered();
     String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
-    String self = view.get().self().address();
-    boolean sameMembers = members.equals(before.mesh().members()) && !before.mesh().outdated();
-    RememberedCluster now =
-        new RememberedCluster(
-            sameMembers ? before.mesh() : new KnownMesh(clock.millis(), members), id, self);
+    RememberedCluster now = new RememberedCluster(mesh, id, view.get().self().address());
     if (!now.equals(before)) {
       // The saver comes first, so that it does not report the stored list after this newer one.
       saver.ifPresent(target -> target.save(now));

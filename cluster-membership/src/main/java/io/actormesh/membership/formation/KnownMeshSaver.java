@@ -80,7 +80,7 @@ final class KnownMeshSaver {
     latest = stored;
     if (stored.mesh().outdated() && stored.mesh().isEmpty()) {
       // The mark proves that this node has been a member, although it saved no other member.
-      KnownMesh own = new KnownMesh(stored.mesh().changedAt(), Map.of(self, ""), true);
+      KnownMesh own = new KnownMesh(stored.mesh().changedAt(), Map.of(self, "")).asOutdated();
       listener.accept(new RememberedCluster(own, stored.id(), self));
     } else if (stored.mesh().outdated()) {
       listener.accept(stored);
@@ -171,7 +171,7 @@ final class KnownMeshSaver {
   }
 
   private synchronized boolean isOutdated() {
-    return saved.mesh().outdated() || !saved.otherMembers().equals(latest.otherMembers());
+    return saved.mesh().outdated() || !saved.hasSameVoters(latest);
   }
 
   private synchronized void onMarked(boolean outdated) {

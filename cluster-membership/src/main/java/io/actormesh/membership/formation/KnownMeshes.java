@@ -3,10 +3,10 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *
  * <p>A quorum is safe because the previous mesh cannot have changed without one of its nodes saving
  * the change. A node whose list is {@linkplain KnownMesh#outdated() outdated} gives no such
- * guarantee, so it counts as missing.
+ * guarantee, so it counts as missing. A {@linkplain KnownMesh#pending() pending} node counts only
+ * against a quorum, which therefore holds whether or not its change took effect.
  */
 final class KnownMeshes {
 
@@ -78,14 +79,16 @@ final class KnownMeshes {
     return newest.stream()
         .allMatch(
             known -> {
-              Map<Boolean, List<String>> parts =
-                  members(known)
-                      .collect(
-                          Collectors.partitioningBy(
-                              this::isPresent,
-                              Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-              return majority.survives(
-                  parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
+              List<String> present = new ArrayList<>();
+              List<String> absent = new ArrayList<>();
+              for (Map.Entry<String, String> member : members(known).toList()) {
+                if (!isPresent(member)) {
+                  absent.add(member.getKey());
+                } else if (!known.mesh().pending().contains(member.getKey())) {
+                  present.add(member.getKey());
+                }
+              }
+              return majority.survives(present, absent);
             });
   }
 
@@ -127,7 +130,7 @@ final class KnownMeshes {
   }
 
   private static Stream<Map.Entry<String, String>> members(MemberList known) {
-    return known.mesh().members().entrySet().stream();
+    return known.mesh().addresses().map(address -> Map.entry(address, known.mesh().name(address)));
   }
 
   /**

@@ -16,12 +16,18 @@ public record RememberedCluster(KnownMesh mesh, String id, String self) {
 
   /** Returns a copy whose member list is marked as possibly outdated. */
   RememberedCluster asOutdated() {
-    return new RememberedCluster(new KnownMesh(mesh.changedAt(), mesh.members(), true), id, self);
+    return new RememberedCluster(mesh.asOutdated(), id, self);
   }
 
-  /** Returns the addresses of the members other than this node. */
-  Set<String> otherMembers() {
-    Set<String> others = new HashSet<>(mesh.members().keySet());
+  /** Returns whether the other list needs the same nodes, apart from this one, for a quorum. */
+  boolean hasSameVoters(RememberedCluster other) {
+    return withoutSelf(mesh.members().keySet())
+            .equals(other.withoutSelf(other.mesh.members().keySet()))
+        && withoutSelf(mesh.pending()).equals(other.withoutSelf(other.mesh.pending()));
+  }
+
+  private Set<String> withoutSelf(Set<String> addresses) {
+    Set<String> others = new HashSet<>(addresses);
     others.remove(self);
     return others;
   }

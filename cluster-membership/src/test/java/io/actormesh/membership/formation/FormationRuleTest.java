@@ -3,10 +3,15 @@ package io.actormesh.membership.formation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,7 +192,7 @@ class FormationRuleTest {
       String states, String known, String outdated, String verdict) {
     Map<String, ProbeResult> nodes = nodes(states, known);
     KnownMesh list =
-        new KnownMesh(1_000, known.isEmpty() ? Map.of() : mesh(0, known).members(), true);
+        new KnownMesh(1_000, known.isEmpty() ? Map.of() : mesh(0, known).members()).asOutdated();
     for (String port : outdated.split(" ", -1)) {
       nodes.put(address(port), new ProbeResult(NodeStatus.UNJOINED, "n" + port, list, true));
     }
@@ -196,6 +201,38 @@ class FormationRuleTest {
     if (actual instanceof Verdict.Wait wait) {
       assertThat(wait.reason()).contains("members.outdated");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        // Nodes 3, 4 and 5 are a majority if the joins were completed.
+        "1+ 2+ 3? 4? 5? | 1 2 3     | 4 5 | JOINING | Wait",
+        "1+ 2+ 3? 4? 5? | 1 2 3     | 4 5 | UP      | Wait",
+        "1+ 2+ 3+ 4? 5? | 1 2 3     | 4 5 | JOINING | Form",
+        "1+ 2+ 3? 4+ 5+ | 1 2 3     | 4 5 | JOINING | Form",
+        // Nodes 2 and 3 are a majority if the joins were not completed, or if the removals were.
+        "1+ 2? 3? 4+ 5+ | 1 2 3     | 4 5 | JOINING | Wait",
+        "1+ 2? 3? 4+ 5+ | 1 2 3 4 5 | 4 5 | DOWN    | Wait",
+        "1+ 2? 3? 4+ 5+ | 1 2 3 4 5 | 4 5 | LEAVING | Wait",
+        "1+ 2? 3? 4+ 5+ | 1 2 3 4 5 | 4 5 | UP      | Form",
+        "1+ 2+ 3+ 4? 5? | 1 2 3 4 5 | 4 5 | DOWN    | Form",
+      })
+  void needsQuorumWithAndWithoutTheChangesThatWereUnderWayAtTheCrash(
+      String states, String known, String changing, MemberStatus status, String verdict) {
+    Map<String, ProbeResult> nodes = nodes(states, known);
+    MembershipView view = MembershipView.empty(new NodeId(address("1"), 1));
+    for (String address : addresses(changing)) {
+      view =
+          view.with(new Member(new NodeId(address, 1), status, true, Instant.EPOCH, "1", Set.of()));
+    }
+    KnownMesh list = mesh(1_000, known).withChangesOf(view);
+    nodes.put(address("1"), new ProbeResult(NodeStatus.UNJOINED, "n1", list, true));
+
+    Verdict actual = rule(true).evaluate(address("1"), seeds("1 2 3"), nodes, LONG_TIME);
+
+    assertThat(actual.getClass().getSimpleName()).isEqualTo(verdict);
   }
 
   @Test

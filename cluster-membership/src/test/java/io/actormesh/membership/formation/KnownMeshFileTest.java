@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,15 @@ class KnownMeshFileTest {
     RememberedCluster later = new RememberedCluster(MESH, "id-1", "10.0.0.1:7355");
     file().save(later);
     assertThat(file().load()).isEqualTo(later);
+  }
+
+  @Test
+  void pendingNodesSurviveRestart() throws IOException {
+    KnownMesh mesh = new KnownMesh(1, MESH.members(), false, Set.of("10.0.0.9:7355"));
+
+    file().save(new RememberedCluster(mesh, "", ""));
+
+    assertThat(file().load().mesh()).isEqualTo(mesh);
   }
 
   @Test

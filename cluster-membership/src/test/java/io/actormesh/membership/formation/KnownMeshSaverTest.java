@@ -6,6 +6,7 @@ import io.actormesh.membership.formation.SimulatedDisk.State;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,11 +55,19 @@ class KnownMeshSaverTest {
   }
 
   @Test
+  void listIsOutdatedIfAJoiningNodeFailedToBeSaved() {
+    KnownMesh joining = new KnownMesh(1, ALONE.mesh().members(), false, Set.of("b:1"));
+    saveAfterFault(State.FULL, new RememberedCluster(joining, "id", "a:1"));
+    disk.restart("a:1", time, stored -> restored = stored);
+    assertThat(restored).isEqualTo(ALONE.asOutdated());
+  }
+
+  @Test
   void nodeWhoseFirstSaveFailedRemembersThatItWasMember() {
     disk.setState(State.FULL);
     saver.save(PAIR);
     disk.restart("a:1", time, stored -> restored = stored);
-    assertThat(restored.mesh()).isEqualTo(new KnownMesh(0, Map.of("a:1", ""), true));
+    assertThat(restored.mesh()).isEqualTo(new KnownMesh(0, Map.of("a:1", "")).asOutdated());
   }
 
   @Test
