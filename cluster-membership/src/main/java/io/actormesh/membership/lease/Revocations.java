@@ -185,9 +185,7 @@ final class Revocations {
             "Removing node "
                 + peer.id
                 + ": a majority of the nodes has revoked its lease, because "
-                + (peer.link.refused
-                    ? "its port refuses connections"
-                    : "it cannot exchange messages with all other nodes"));
+                + cause(peer, now));
       }
       // Pekko downs by address, where the next incarnation may already have joined.
       if (peer.status() != MemberStatus.DOWN) {
@@ -195,6 +193,15 @@ final class Revocations {
       }
       environment.markUnreachable(peer.id);
     }
+  }
+
+  private String cause(Peer peer, long now) {
+    if (peer.link.refused) {
+      return "its port refuses connections";
+    }
+    return peer.link.silence(now) > terms.lateAfter(voters.size())
+        ? "it has stopped responding"
+        : "it cannot exchange messages with all other nodes";
   }
 
   /** Returns the votes that a peer may still need. */
