@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.test.OptimizingJvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the production classes of the lease protocol through named and random schedules. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@OptimizingJvm
 class LeaseSimulationTest {
 
   /** The longest time for which one faulty node may make any work unavailable. */

@@ -3,6 +3,7 @@ package io.actormesh.membership.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.simulation.Outcome.Violation;
+import io.actormesh.test.OptimizingJvm;
 import java.util.Arrays;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Shows that every step of the lease protocol is needed, and that the simulation notices its loss.
  */
 @Tag("extended")
+@OptimizingJvm
 class MissingStepTest {
 
   private static final int MAX_SEEDS = 200;

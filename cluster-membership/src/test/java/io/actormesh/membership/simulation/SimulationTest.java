@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.membership.simulation.Outcome.Violation;
+import io.actormesh.test.OptimizingJvm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Shows that the simulation passes what release de42a1c3 handles, and finds its known faults. */
+@OptimizingJvm
 class SimulationTest {
 
   private static final int SIZE = 5;

@@ -16,6 +16,9 @@ record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) 
   /** The tag of {@code @ModuleJvm}, whose classes do not share a JVM with other modules. */
   static final String MODULE_JVM = "module-jvm";
 
+  /** The tag of {@code @OptimizingJvm}, whose classes run with the C2 compiler. */
+  static final String OPTIMIZING_JVM = "optimizing-jvm";
+
   /** The tag of {@code @SharesMesh}, whose classes run consecutively in one JVM. */
   static final String SHARES_MESH = "shares-mesh";
 

@@ -1,6 +1,7 @@
 package io.actormesh.test.runner;
 
 import static io.actormesh.test.runner.TestClass.MODULE_JVM;
+import static io.actormesh.test.runner.TestClass.OPTIMIZING_JVM;
 import static io.actormesh.test.runner.TestClass.STARTS_JVMS;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
@@ -56,7 +57,8 @@ final class TestDiscovery {
           if (!Modifier.isAbstract(type.getModifiers())
               && Collections.disjoint(tags, excludedTags)) {
             boolean shares = !tags.contains(STARTS_JVMS) && !tags.contains(MODULE_JVM);
-            classes.add(new TestClass(module, name, shares ? usual : own, tags));
+            TestJvm jvm = tags.contains(OPTIMIZING_JVM) ? own.optimizing() : shares ? usual : own;
+            classes.add(new TestClass(module, name, jvm, tags));
           }
         }
       }

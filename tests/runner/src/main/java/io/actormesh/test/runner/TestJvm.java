@@ -20,6 +20,11 @@ record TestJvm(String name, Path directory, List<String> classPath, String optio
     return new TestJvm(module.name(), module.directory(), module.classPath(), module.jvmOptions());
   }
 
+  /** Returns a JVM like this one, but with the C2 compiler. */
+  TestJvm optimizing() {
+    return new TestJvm(name + "-c2", directory, classPath, options + " -XX:TieredStopAtLevel=4");
+  }
+
   /** Returns a JVM with the class paths and the options of all given modules. */
   static TestJvm shared(String name, Path directory, List<TestModule> modules) {
     Map<String, String> entries = new LinkedHashMap<>();
