@@ -95,7 +95,7 @@ final class LeaseActor implements Executor, Timers {
         onEvent(event);
       }
     } catch (RuntimeException | AssertionError | LinkageError e) {
-      // The actor must go on, because nothing else would stop this node's work in time.
+      // The actor must keep running, because nothing else would stop this node's work in time.
       LOG.error("The lease protocol failed to process a {}", message.getClass().getName(), e);
     }
     return Behaviors.same();

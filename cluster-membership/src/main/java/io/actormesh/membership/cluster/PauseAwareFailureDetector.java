@@ -33,7 +33,7 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
    */
   private static final long DEVIATIONS_AT_THRESHOLD = 5;
 
-  /** The extensions by event stream, which is all that Pekko tells a detector about its system. */
+  /** The extensions by event stream. Pekko gives a detector no other reference to its system. */
   private static final Map<EventStream, LongSupplier> EXTENSIONS = new ConcurrentHashMap<>();
 
   private final PauseAwareClock clock;

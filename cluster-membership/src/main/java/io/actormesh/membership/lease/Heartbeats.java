@@ -40,7 +40,7 @@ final class Heartbeats {
     this.environment = environment;
   }
 
-  /** Returns whether the extension has grown so much that the members should get it at once. */
+  /** Returns whether the extension has grown so much that the members need it immediately. */
   boolean hasExtensionGrown() {
     return starvation.current() > 2 * announcedExtension + terms.lateAfter(voters.size());
   }

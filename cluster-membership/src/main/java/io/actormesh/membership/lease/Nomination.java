@@ -37,7 +37,7 @@ final class Nomination {
     final Set<Vertex> late = new HashSet<>();
     final Set<Vertex> broken = new HashSet<>();
 
-    /** The number of bad links to established members. A joining member is no witness. */
+    /** The number of bad links to established members. Links to joining members do not count. */
     int degree;
 
     Vertex(Candidate candidate) {

@@ -108,8 +108,8 @@ final class Revocation {
 
   /**
    * Returns whether the confirmations of all members have expired, except those of members that
-   * were removed too. That must do if the member was removed without a majority, as when the lower
-   * of two nodes restarts at its address.
+   * were removed too. This has to suffice if the member was removed without a majority, as when the
+   * lower of two nodes restarts at its address.
    *
    * @param longestWait the time after which a former member that has not voted is ignored
    */

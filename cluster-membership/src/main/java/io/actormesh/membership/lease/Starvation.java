@@ -36,7 +36,7 @@ final class Starvation {
     peak = Math.max(faded, (double) Math.max(timerDelay, roundTrip));
     updatedAt = now;
     measured = terms.extension((long) peak);
-    // The silence of the only other member is no sign of starvation.
+    // The silence of the only other member does not indicate starvation.
     current = electorate.size() > 2 ? Math.max(measured, terms.extension(overdue)) : measured;
   }
 
