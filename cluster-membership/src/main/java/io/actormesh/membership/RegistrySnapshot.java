@@ -121,6 +121,11 @@ public final class RegistrySnapshot {
     return Optional.ofNullable(entries.get(node));
   }
 
+  /** Returns whether the node is starting, or has not published an entry yet. */
+  public boolean isStarting(NodeId node) {
+    return entry(node).map(NodeEntry::state).orElse(NodeState.STARTING) == NodeState.STARTING;
+  }
+
   /**
    * Returns the members that are {@linkplain MembershipView#isUnreachableFromSelf unreachable} from
    * this node.

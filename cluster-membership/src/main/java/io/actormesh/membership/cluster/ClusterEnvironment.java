@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
@@ -35,6 +36,7 @@ final class ClusterEnvironment implements LeaseEnvironment {
   private final NodeId self;
   private final InstantSource clock;
   private final Executor thread;
+  private final Predicate<NodeId> starting;
   private final Cluster cluster;
   private final CompatibilityExchange exchange;
   private final PeerActors<LeaseHeartbeat> leaseActors;
@@ -44,12 +46,19 @@ final class ClusterEnvironment implements LeaseEnvironment {
    * Creates the environment.
    *
    * @param thread runs the callbacks on the protocol's thread
+   * @param starting tests without blocking whether a member has yet to become ready
    */
-  ClusterEnvironment(ActorSystem<?> system, NodeId self, InstantSource clock, Executor thread) {
+  ClusterEnvironment(
+      ActorSystem<?> system,
+      NodeId self,
+      InstantSource clock,
+      Executor thread,
+      Predicate<NodeId> starting) {
     this.system = system;
     this.self = self;
     this.clock = clock;
     this.thread = thread;
+    this.starting = starting;
     this.cluster = Cluster.get(system);
     this.exchange = new CompatibilityExchange(system);
     this.leaseActors = new PeerActors<>(system, LeaseActor.NAME);
@@ -74,6 +83,11 @@ final class ClusterEnvironment implements LeaseEnvironment {
   }
 
   @Override
+  public boolean isStarting(NodeId member) {
+    return starting.test(member);
+  }
+
+  @Override
   public void markUnreachable(NodeId member) {
     UniqueAddress address = new UniqueAddress(address(member), member.incarnation());
     system.classicSystem().eventStream().publish(new QuarantinedEvent(address));
@@ -88,7 +102,8 @@ final class ClusterEnvironment implements LeaseEnvironment {
   public void halt() {
     String problem =
         "A singleton service or an entity is still running although the lease of this node has"
-            + " expired, probably because its handler is blocked, and another node may start it";
+            + " expired, and another node may start it. Its handler is blocked, or the node was too"
+            + " slow to stop it after a pause or under overload";
     if (!system.settings().config().getBoolean("pekko.coordinated-shutdown.exit-jvm")) {
       LOG.error(
           "{}. The process cannot be halted, because pekko.coordinated-shutdown.exit-jvm is off",

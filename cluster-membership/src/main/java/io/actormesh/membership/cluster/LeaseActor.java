@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -52,12 +53,17 @@ final class LeaseActor implements Executor, Timers {
       NodeId self,
       Majority majority,
       LeaseTerms terms,
-      InstantSource clock) {
+      InstantSource clock,
+      Predicate<NodeId> starting) {
     this.system = system;
     this.view = MembershipView.empty(self);
     this.protocol =
         new LeaseProtocol(
-            self, majority, terms, this, new ClusterEnvironment(system, self, clock, this));
+            self,
+            majority,
+            terms,
+            this,
+            new ClusterEnvironment(system, self, clock, this, starting));
     this.actor =
         system.systemActorOf(
             Behaviors.receive(Object.class)
@@ -68,14 +74,19 @@ final class LeaseActor implements Executor, Timers {
             DispatcherSelector.fromConfig(DISPATCHER));
   }
 
-  /** Starts the protocol. Call this method once per actor system, before the node joins. */
+  /**
+   * Starts the protocol. Call this method once per actor system, before the node joins.
+   *
+   * @param starting tests without blocking whether a member has yet to become ready
+   */
   static MajorityLease start(
       ActorSystem<?> system,
       NodeId self,
       Majority majority,
       LeaseTerms terms,
-      InstantSource clock) {
-    LeaseActor started = new LeaseActor(system, self, majority, terms, clock);
+      InstantSource clock,
+      Predicate<NodeId> starting) {
+    LeaseActor started = new LeaseActor(system, self, majority, terms, clock, starting);
     Cluster.get(system)
         .subscribe(
             Adapter.toClassic(started.actor),

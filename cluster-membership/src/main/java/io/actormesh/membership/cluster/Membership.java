@@ -123,7 +123,13 @@ public final class Membership {
     Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
     Majority majority = Majority.of(resolver);
     MajorityLease lease =
-        LeaseActor.start(system, id, majority, LeaseTerms.of(config), settings.clock());
+        LeaseActor.start(
+            system,
+            id,
+            majority,
+            LeaseTerms.of(config),
+            settings.clock(),
+            member -> registry.snapshot().isStarting(member));
     CompatibilityExchange.startResponder(system, self.name(), lease::confirmEarlierRelease);
     // The registry subscribes first, so that it is notified of a membership change before any other
     // listener.

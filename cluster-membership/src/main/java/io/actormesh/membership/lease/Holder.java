@@ -32,6 +32,7 @@ final class Holder {
   private final LeaseTerms terms;
   private final LeaseClock clock;
   private final LeaseEnvironment environment;
+  private final Startup startup;
   private final List<LeasedWork> work = new ArrayList<>();
   private volatile long lastCallAt = NEVER;
   private long stopAt = NEVER;
@@ -40,6 +41,7 @@ final class Holder {
   private boolean halts;
   private long updatedAt;
   private long isolatedFor;
+  private long excusedAt = NEVER;
   private long distrustedBefore = NEVER;
   private boolean running;
   private boolean stopped;
@@ -51,6 +53,7 @@ final class Holder {
     this.terms = terms;
     this.clock = clock;
     this.environment = environment;
+    this.startup = new Startup(voters, terms, environment);
   }
 
   void add(LeasedWork added) {
@@ -136,6 +139,7 @@ final class Holder {
     updatedAt = now;
     if (!revoked && voters.hasJoined()) {
       renew(now);
+      excusedAt = startup.isExcused(voters.self(), voters.joinedAt(), now) ? now : excusedAt;
       isolatedFor = now > lastCallAt && now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
     }
     long haltAt = halts ? haltAt() : FOREVER;
@@ -157,12 +161,16 @@ final class Holder {
   }
 
   /**
-   * Returns the time from which this node counts as isolated. A new node gets no responses until
-   * gossip has announced it, and its peers may then still be busy with its join.
+   * Returns the time from which this node counts as isolated. Any heartbeat postpones it, however
+   * late its echo is, because the heartbeats would also carry the votes on this node. A new node
+   * gets none until gossip has announced it, and its peers may then still be busy with its join.
    */
   private long isolatedAt(long extension) {
     long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
-    return Math.max(deadline(Deadline.CONTACT), settled + terms.acceptablePause());
+    long heardAt = voters.electorate().highest(peer -> peer.link.heardAt(), peer -> NEVER);
+    return Math.max(
+        deadline(Deadline.CONTACT),
+        Math.max(Math.max(settled, excusedAt), heardAt) + terms.acceptablePause());
   }
 
   private void renew(long now) {
@@ -197,7 +205,7 @@ final class Holder {
       environment.warn(
           "Stopping the singleton services and entities of this node, because "
               + reason
-              + ". Other nodes may take them over");
+              + ". Other nodes may take them over, so the process halts unless they stop in time");
     }
   }
 

@@ -18,6 +18,9 @@ public interface LeaseEnvironment {
   /** Tests whether the member's cluster port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> refused);
 
+  /** Returns whether the member has yet to become ready, as far as this node knows. */
+  boolean isStarting(NodeId member);
+
   /** Marks another member as permanently unreachable in Pekko's gossip. */
   void markUnreachable(NodeId member);
 

@@ -34,6 +34,7 @@ public record LeaseTerms(
   private static final long MAX_PAUSES_PER_EXTENSION = 24;
   private static final long MAX_PAUSES_PER_HOLD_EXTENSION = 4;
   private static final long REMOVALS_PER_BACKSTOP = 5;
+  private static final long REMOVALS_PER_STARTUP = 4;
   private static final long MAX_DOWNING_LEAD = 2_000;
   private static final long STOP_MARGIN_OF_EARLIER_RELEASES = 500;
 
@@ -87,6 +88,15 @@ public record LeaseTerms(
   /** Returns the usual time from a failure until the removal of the node. */
   long removalTime() {
     return acceptablePause + stableAfter;
+  }
+
+  /**
+   * Returns how long a new member may be silent before the usual timeouts begin, unless it becomes
+   * ready sooner. It loads its classes on the threads that receive heartbeats, which takes long if
+   * it has little CPU time.
+   */
+  long startupTime() {
+    return REMOVALS_PER_STARTUP * removalTime();
   }
 
   /** Returns the hold time that a node requests in a responsive mesh. */

@@ -8,6 +8,7 @@ final class Link {
 
   private final long createdAt;
   private long heardAt;
+  private long excusedAt;
   private long echoedAt = NEVER;
   private long roundTrip;
   private long suspectedSince = FOREVER;
@@ -27,6 +28,7 @@ final class Link {
   Link(long now) {
     this.createdAt = now;
     this.heardAt = now;
+    this.excusedAt = now;
   }
 
   void onHeard(long now) {
@@ -41,6 +43,13 @@ final class Link {
     }
   }
 
+  /** Restarts the timeouts of this link. */
+  void excuse(long now) {
+    excusedAt = now;
+    late = false;
+    refused = false;
+  }
+
   /** Records whether Pekko's failure detector on this node suspects the member. */
   void setSuspected(boolean suspected, long now) {
     suspectedSince = suspected ? Math.min(suspectedSince, now) : FOREVER;
@@ -48,7 +57,7 @@ final class Link {
 
   /** Returns how long Pekko has suspected the member, or a negative value if it does not. */
   long suspectedFor(long now) {
-    return now - suspectedSince;
+    return now - Math.max(suspectedSince, excusedAt);
   }
 
   /** Returns the time at which this node sent the latest request that got a response. */
@@ -58,7 +67,16 @@ final class Link {
 
   /** Returns the age of the latest request that got a response. */
   long age(long now) {
-    return now - Math.max(createdAt, echoedAt);
+    return now - Math.max(excusedAt, echoedAt);
+  }
+
+  /** Returns the time at which this node first saw the member. */
+  long createdAt() {
+    return createdAt;
+  }
+
+  long heardAt() {
+    return heardAt;
   }
 
   long roundTrip() {

@@ -27,6 +27,7 @@ final class Suspicions {
   private final Voters voters;
   private final LeaseTerms terms;
   private final LeaseEnvironment environment;
+  private final Startup startup;
   private final LinkHistory history = new LinkHistory();
   private List<NodeId> late = List.of();
   private List<NodeId> broken = List.of();
@@ -38,6 +39,7 @@ final class Suspicions {
     this.voters = voters;
     this.terms = terms;
     this.environment = environment;
+    this.startup = new Startup(voters, terms, environment);
   }
 
   /** Reviews all links, and returns whether this node has made a new accusation. */
@@ -79,6 +81,11 @@ final class Suspicions {
 
   private void review(Peer peer, long extension, long now) {
     Link link = peer.link;
+    link.unheardAt = isWitness(peer, now) ? link.unheardAt : now;
+    if (startup.isExcused(peer.id, link.createdAt(), now)) {
+      link.excuse(now);
+      return;
+    }
     long suspectedFor = link.suspectedFor(now);
     link.late =
         isCandidate(peer)
@@ -90,7 +97,6 @@ final class Suspicions {
         broken.add(peer.id);
       }
     }
-    link.unheardAt = isWitness(peer, now) ? link.unheardAt : now;
     probe(peer, now);
   }
 

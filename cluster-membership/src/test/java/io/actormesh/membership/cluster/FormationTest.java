@@ -180,7 +180,12 @@ class FormationTest {
     Config config = silent.system.settings().config();
     Majority majority = Majority.of(config.getConfig("pekko.cluster.split-brain-resolver"));
     LeaseActor.start(
-        silent.system, silent.id(), majority, LeaseTerms.of(config), InstantSource.system());
+        silent.system,
+        silent.id(),
+        majority,
+        LeaseTerms.of(config),
+        InstantSource.system(),
+        member -> false);
     Cluster.get(silent.system)
         .manager()
         .tell(new Join(Cluster.get(first.system).selfMember().address()));

@@ -39,6 +39,9 @@ interface Host {
   /** Reports within about a second whether the member's port refuses connections. */
   void probePort(NodeId member, Consumer<Boolean> onRefused);
 
+  /** Returns whether the member has yet to become ready. A starved process remains starting. */
+  boolean isStarting(NodeId member);
+
   /** Marks a member as down, which may be this node. */
   void down(NodeId member);
 

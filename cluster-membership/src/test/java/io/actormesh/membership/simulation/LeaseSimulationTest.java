@@ -86,6 +86,19 @@ class LeaseSimulationTest {
     }
   }
 
+  @Test
+  void isolatedNodeThatIsStillStartingIsRemovedAfterAMinute() {
+    for (long seed : Simulation.seeds(10)) {
+      Schedule schedule = new Schedule("isolated while starting", seed, 5).absent(5).mayEnd(5);
+      schedule.starve(200, 5).start(5).waitSeconds(10).isolate(5).waitSeconds(90);
+
+      Outcome outcome = run(schedule);
+
+      assertThat(outcome.ended()).containsExactly(5);
+      assertThat(outcome.failoverMillis()).as("%s", outcome).isBetween(55_000L, 65_000L);
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"KILL", "SPLIT_OLDEST", "BAD_NODE", "ONE_WAY_TO_OLDEST"})
   void staticQuorumKeepsAllGuarantees(Scenario scenario) {

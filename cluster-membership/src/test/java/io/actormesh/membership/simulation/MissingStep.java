@@ -29,6 +29,7 @@ enum MissingStep {
   EXTENDING_UNDER_STARVATION,
   REPORTING_BROKEN_LINKS,
   REPORTING_LATE_LINKS,
+  WAITING_FOR_A_STARTING_MEMBER,
   PADDING,
   PROBING_THE_PORT,
   ACCUSATION_BY_A_MAJORITY,
@@ -139,6 +140,11 @@ enum MissingStep {
       if (missing != PROBING_THE_PORT) {
         super.probePort(member, refused);
       }
+    }
+
+    @Override
+    public boolean isStarting(NodeId member) {
+      return missing != WAITING_FOR_A_STARTING_MEMBER && super.isStarting(member);
     }
 
     @Override

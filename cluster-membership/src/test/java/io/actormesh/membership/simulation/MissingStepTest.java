@@ -62,6 +62,7 @@ class MissingStepTest {
       case REPORTING_BROKEN_LINKS ->
           new Evidence(Scenario.PARTIAL, outcome -> outcome.ended().isEmpty());
       case REPORTING_LATE_LINKS -> new Evidence(MissingStepTest::linksBreakInTurn, removal);
+      case WAITING_FOR_A_STARTING_MEMBER -> new Evidence(Scenario.SLOW_START, removal);
       case PADDING -> new Evidence(Scenario.BLACK_HOLE, outage.or(removal));
       case PROBING_THE_PORT ->
           new Evidence(

@@ -39,6 +39,7 @@ final class Node implements Host {
   private final Protocol protocol;
   private BitSet members = new BitSet();
   private boolean alive = true;
+  private boolean ready;
 
   Node(World world, Machine machine, int index, Protocol.Factory factory) {
     this.world = world;
@@ -85,6 +86,7 @@ final class Node implements Host {
       }
       members = state.members;
     }
+    updateReadiness();
     if (alive && views.update(state)) {
       protocol.onView(views.current());
       if (cluster.isRunning()) {
@@ -191,6 +193,22 @@ final class Node implements Host {
   @Override
   public void probePort(NodeId member, Consumer<Boolean> onRefused) {
     world.network.probePort(this, world.node(member), onRefused);
+  }
+
+  @Override
+  public boolean isStarting(NodeId member) {
+    Node node = world.node(member);
+    node.updateReadiness();
+    return !node.ready;
+  }
+
+  private void updateReadiness() {
+    ready =
+        ready
+            || (alive
+                && cluster.status() == Status.UP
+                && !machine.isStarved()
+                && protocol.mayStartCall());
   }
 
   @Override

@@ -114,6 +114,11 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   }
 
   @Override
+  public boolean isStarting(NodeId member) {
+    return host.isStarting(member);
+  }
+
+  @Override
   public void down(NodeId member) {
     host.down(member);
   }

@@ -65,6 +65,8 @@ enum Scenario {
   /** One machine is starved of CPU time. */
   QUOTA,
   QUOTA_ALL,
+  /** A new machine has so little CPU time that it handles its messages up to 20 s late. */
+  SLOW_START,
   /** The oldest member is cut off while all machines measure CPU contention. */
   SATURATED,
   /** The oldest member is cut off while its log is blocked. */
@@ -161,6 +163,14 @@ enum Scenario {
       case ROLLING_YOUNGEST_FIRST -> each(s, all, number -> update(s, size + 1 - number));
       case QUOTA -> s.mayEnd(last).starve(random.nextLong(2_000, 10_001), last).waitSeconds(75);
       case QUOTA_ALL -> s.starve(random.nextLong(2_000, 7_001), all).waitSeconds(60);
+      case SLOW_START ->
+          s.absent(last)
+              .mayRestartWork(last)
+              .starve(200, last)
+              .start(last)
+              .waitSeconds(5)
+              .starve(20_000, last)
+              .waitSeconds(20);
       case SATURATED -> s.mayEnd(1).saturate(all).isolate(1).waitSeconds(40);
       case BLOCKED_LOG -> s.mayEnd(1).blockLog(1, true).isolate(1).waitSeconds(30);
       case ADDRESS_TAKEOVER -> s.mayEnd(1).slowCalls().takeAddress(1).waitSeconds(30);
