@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Tracks which revision of this node's entry each peer has acknowledged. Accessed only by the
@@ -16,22 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryAcks {
 
-  /**
-   * The maximum number of times that the resend interval doubles. The backoff avoids adding load to
-   * peers that are too busy to acknowledge.
-   */
-  private static final int MAX_DOUBLINGS = 4;
-
   private final Map<NodeId, Long> ackedRevision = new HashMap<>();
-  private final Map<NodeId, SendRecord> lastSent = new HashMap<>();
+  private final Map<NodeId, Delivery> deliveries = new HashMap<>();
   private final Duration resendInterval;
   private Set<NodeId> recipients = Set.of();
 
-  /**
-   * The revision most recently sent to a peer, the number of times it was sent, and the time of the
-   * last send.
-   */
-  private record SendRecord(long revision, int times, Instant at) {}
+  /** The most recent measurement for any peer, which is the estimate for a new one. */
+  private Duration roundTrip = Duration.ZERO;
 
   /**
    * Creates a tracker with no peers.
@@ -52,7 +44,7 @@ final class EntryAcks {
    */
   void setMembers(Set<NodeId> members, Set<NodeId> reachable) {
     ackedRevision.keySet().retainAll(members);
-    lastSent.keySet().retainAll(reachable);
+    deliveries.keySet().retainAll(reachable);
     recipients = new TreeSet<>(reachable);
   }
 
@@ -62,8 +54,13 @@ final class EntryAcks {
   }
 
   /** Records that a peer has acknowledged the given revision. */
-  void onAck(NodeId peer, long revision) {
+  void onAck(NodeId peer, long revision, Instant now) {
     ackedRevision.merge(peer, revision, Math::max);
+    Delivery delivery = deliveries.get(peer);
+    if (delivery != null) {
+      delivery.onAck(revision, now);
+      roundTrip = delivery.roundTrip();
+    }
   }
 
   /** Returns the recipients that have not acknowledged the given revision. */
@@ -73,24 +70,25 @@ final class EntryAcks {
     return unacknowledged;
   }
 
-  /** Returns the peers to which the given revision must be sent now, and records the send. */
-  Set<NodeId> due(long revision, Instant now) {
-    Set<NodeId> due = unacknowledged(revision);
-    due.removeIf(peer -> !isDue(lastSent.get(peer), revision, now));
-    for (NodeId peer : due) {
-      SendRecord last = lastSent.get(peer);
-      int times = last == null || last.revision() < revision ? 0 : last.times();
-      lastSent.put(peer, new SendRecord(revision, times + 1, now));
+  /**
+   * Records the sends of the given revision that are due now.
+   *
+   * @return the base revision of the delta, or {@link Delivery#FULL_ENTRY}, by recipient
+   */
+  Map<NodeId, Long> due(long revision, Instant now) {
+    Map<NodeId, Long> due = new TreeMap<>();
+    for (NodeId peer : unacknowledged(revision)) {
+      deliveries
+          .computeIfAbsent(peer, id -> new Delivery(resendInterval, roundTrip))
+          .sendIfDue(revision, now)
+          .ifPresent(base -> due.put(peer, base));
     }
     return due;
   }
 
-  private boolean isDue(@Nullable SendRecord last, long revision, Instant now) {
-    if (last == null || last.revision() < revision) {
-      return true;
-    }
-    int doublings = Math.min(MAX_DOUBLINGS, last.times() - 1);
-    return !now.isBefore(last.at().plus(resendInterval.multipliedBy(1L << doublings)));
+  /** Returns the revisions that later deltas can be based on. */
+  Set<Long> sentRevisions() {
+    return deliveries.values().stream().map(Delivery::sentRevision).collect(Collectors.toSet());
   }
 
   /** Returns the highest revision that the peer has acknowledged, or 0 if none. */

@@ -7,6 +7,8 @@ import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
@@ -44,6 +46,7 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
   private final CompletenessWaiters completeness;
   private final OrphanedEntries orphans;
   private final PendingAcks pendingAcks;
+  private final Map<Long, NodeEntry> sentEntries = new HashMap<>();
 
   private RegistryKeeper(
       ActorContext<KeeperCommand> context,
@@ -78,7 +81,8 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
     timers.startTimerWithFixedDelay(new KeeperCommand.Sweep(), SWEEP_INTERVAL);
     SelfUniqueAddress writer = MeshReplicator.selfAddress(context.getSystem());
     ReplicatedEntries replicated =
-        ReplicatedEntries.start(replicator, writer, parts.codec(), parts.state().own());
+        ReplicatedEntries.start(
+            replicator, writer, parts.codec(), parts.state().own(), parts.clock().instant());
     return new RegistryKeeper(context, timers, parts, replicated);
   }
 
@@ -115,10 +119,9 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
 
   private void publishOwn(NodeEntry next) {
     if (!next.equals(state().own())) {
-      Optional<EntryDelta> delta = EntryDelta.between(state().own(), next);
       state().own(next);
-      sendToPeers(delta);
-      replicated.put(next);
+      announce();
+      replicated.write(next, now());
     }
   }
 
@@ -171,8 +174,11 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
 
   private void onHolds(RegistryMessage.Holds holds) {
     if (holds.node().equals(self())) {
-      acks.onAck(holds.by(), holds.revision());
+      acks.onAck(holds.by(), holds.revision(), now());
       confirmations.completeConfirmed(now());
+      if (holds.revision() < state().own().revision()) {
+        announce();
+      }
     }
   }
 
@@ -204,36 +210,31 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
     return this;
   }
 
-  /**
-   * Sends this node's entry to every peer that has not acknowledged it, unless the peer's resend
-   * delay has not elapsed yet.
-   */
+  /** Sends this node's entry, or a delta, to the peers for which a send or a resend is due. */
   private Behavior<KeeperCommand> announce() {
-    return sendToPeers(Optional.empty());
-  }
-
-  /**
-   * Sends this node's entry to the peers for which a send or resend is due. Peers that have
-   * acknowledged the base revision receive only the delta.
-   */
-  private Behavior<KeeperCommand> sendToPeers(Optional<EntryDelta> delta) {
     NodeEntry own = state().own();
-    RegistryMessage fullEntry = new RegistryMessage.Announce(own);
-    for (NodeId peer : acks.due(own.revision(), now())) {
-      parts
-          .peers()
-          .tell(
-              peer,
-              delta
-                  .filter(it -> it.base() == acks.ackedRevision(peer))
-                  .<RegistryMessage>map(RegistryMessage.Amend::new)
-                  .orElse(fullEntry));
+    Map<Long, RegistryMessage> messages = new HashMap<>();
+    acks.due(own.revision(), now())
+        .forEach(
+            (peer, base) -> parts.peers().tell(peer, messages.computeIfAbsent(base, this::update)));
+    if (!messages.isEmpty()) {
+      sentEntries.put(own.revision(), own);
+      sentEntries.keySet().retainAll(acks.sentRevisions());
     }
     KeeperCommand resend = new KeeperCommand.Resend();
     if (!timers.isTimerActive(resend) && !acks.unacknowledged(own.revision()).isEmpty()) {
       timers.startSingleTimer(resend, parts.settings().resendInterval());
     }
     return acknowledgePeers();
+  }
+
+  /** Returns the message for a peer that has the given revision of this node's entry. */
+  private RegistryMessage update(long base) {
+    NodeEntry own = state().own();
+    return Optional.ofNullable(sentEntries.get(base))
+        .flatMap(before -> EntryDelta.between(before, own))
+        .<RegistryMessage>map(RegistryMessage.Amend::new)
+        .orElseGet(() -> new RegistryMessage.Announce(own));
   }
 
   /**
@@ -251,7 +252,7 @@ final class RegistryKeeper extends AbstractBehavior<KeeperCommand> {
   private Behavior<KeeperCommand> onSweep() {
     state().evictNonMembers(parts.settings().nonMemberRetention(), now());
     pendingAcks.dropStale();
-    replicated.repair();
+    replicated.write(state().own(), now());
     deleteOrphans();
     return this;
   }

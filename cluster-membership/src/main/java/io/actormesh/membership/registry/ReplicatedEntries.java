@@ -2,6 +2,8 @@ package io.actormesh.membership.registry;
 
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,12 @@ final class ReplicatedEntries {
    */
   static final int MAPS = 128;
 
+  /**
+   * The shortest time between two writes. Each one sends the full entry to every node, although the
+   * nodes usually have it already, and a partition move changes an entry several times.
+   */
+  private static final Duration WRITE_INTERVAL = Duration.ofSeconds(5);
+
   private static final String NAME = "actormesh-registry-";
 
   private final ReplicatorMessageAdapter<KeeperCommand, LWWMap<String, ByteString>> replicator;
@@ -42,7 +50,8 @@ final class ReplicatedEntries {
   private final NodeId self;
   private final Map<String, Map<String, ByteString>> replica = new HashMap<>();
   private ByteString own = ByteString.emptyByteString();
-  private long revision;
+  private long revision = -1;
+  private Instant writtenAt = Instant.EPOCH;
 
   private ReplicatedEntries(
       ReplicatorMessageAdapter<KeeperCommand, LWWMap<String, ByteString>> replicator,
@@ -63,12 +72,13 @@ final class ReplicatedEntries {
       ReplicatorMessageAdapter<KeeperCommand, LWWMap<String, ByteString>> replicator,
       SelfUniqueAddress writer,
       EntryCodec codec,
-      NodeEntry own) {
+      NodeEntry own,
+      Instant now) {
     ReplicatedEntries table = new ReplicatedEntries(replicator, writer, codec, own.id());
     for (int number = 0; number < MAPS; number++) {
       replicator.subscribe(map(number), ReplicatedEntries::toShared);
     }
-    table.put(own);
+    table.write(own, now);
     return table;
   }
 
@@ -116,16 +126,20 @@ final class ReplicatedEntries {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Writes this node's entry. */
-  void put(NodeEntry entry) {
-    own = ByteString.fromArray(codec.encode(entry));
-    revision = entry.revision();
-    writeOwn();
-  }
-
-  /** Writes this node's entry again if it is missing or outdated in the local replica. */
-  void repair() {
+  /**
+   * Writes this node's entry if it is missing or outdated in the local replica, but at most once
+   * per interval. Call this method after each change and periodically.
+   */
+  void write(NodeEntry entry, Instant now) {
+    if (Duration.between(writtenAt, now).abs().compareTo(WRITE_INTERVAL) < 0) {
+      return;
+    }
+    if (entry.revision() != revision) {
+      own = ByteString.fromArray(codec.encode(entry));
+      revision = entry.revision();
+    }
     if (!own.equals(replicaMapOf(self).get(keyOf(self)))) {
+      writtenAt = now;
       writeOwn();
     }
   }

@@ -1,6 +1,7 @@
 package io.actormesh.membership.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.NodeId;
@@ -78,12 +79,47 @@ class EntryAcksTest {
   @Test
   void sendsImmediatelyAfterChangeOrPeerRecovery() {
     acks.setMembers(Set.of(A, B), Set.of(A, B));
-    assertThat(acks.due(2, Instant.EPOCH)).containsExactly(A, B);
+    assertThat(acks.due(2, Instant.EPOCH)).containsOnlyKeys(A, B);
     assertThat(acks.due(2, Instant.EPOCH)).isEmpty();
-    assertThat(acks.due(3, Instant.EPOCH)).containsExactly(A, B);
+    assertThat(acks.due(3, Instant.EPOCH)).containsOnlyKeys(A, B);
     acks.setMembers(Set.of(A, B), Set.of(A));
     acks.setMembers(Set.of(A, B), Set.of(A, B));
-    assertThat(acks.due(3, Instant.EPOCH)).containsExactly(B);
+    assertThat(acks.due(3, Instant.EPOCH)).containsOnlyKeys(B);
+  }
+
+  @Test
+  void basesDeltaOnRevisionThatIsStillInFlight() {
+    acks.setMembers(Set.of(A), Set.of(A));
+
+    assertThat(acks.due(1, Instant.EPOCH)).containsEntry(A, Delivery.FULL_ENTRY);
+    assertThat(acks.due(2, Instant.EPOCH)).containsEntry(A, 1L);
+    assertThat(acks.due(2, Instant.EPOCH.plusSeconds(1))).containsEntry(A, Delivery.FULL_ENTRY);
+  }
+
+  @Test
+  void combinesChangesForPeerThatHasFallenBehind() {
+    acks.setMembers(Set.of(A, B), Set.of(A, B));
+    for (int revision = 1; revision <= 20; revision++) {
+      assertThat(acks.due(revision, Instant.EPOCH)).hasSize(revision <= 3 ? 2 : 1).containsKey(B);
+      acknowledge(B, revision);
+    }
+
+    acknowledge(A, 3);
+
+    assertThat(acks.due(20, Instant.EPOCH)).containsExactly(entry(A, 3L));
+  }
+
+  @Test
+  void waitsForTwoRoundTripsBeforeResendingEvenToNewPeer() {
+    acks.setMembers(Set.of(A), Set.of(A));
+    assertThat(acks.due(1, Instant.EPOCH)).containsOnlyKeys(A);
+    Instant acknowledged = Instant.EPOCH.plusSeconds(4);
+    acks.onAck(A, 1, acknowledged);
+    acks.setMembers(Set.of(A, B), Set.of(A, B));
+
+    assertThat(acks.due(2, acknowledged)).containsOnlyKeys(A, B);
+    assertThat(acks.due(2, acknowledged.plusSeconds(7))).isEmpty();
+    assertThat(acks.due(2, acknowledged.plusSeconds(8))).containsOnlyKeys(A, B);
   }
 
   @Test
@@ -100,7 +136,7 @@ class EntryAcksTest {
   }
 
   private void acknowledge(NodeId peer, long revision) {
-    acks.onAck(peer, revision);
+    acks.onAck(peer, revision, Instant.EPOCH);
     completeConfirmed();
   }
 

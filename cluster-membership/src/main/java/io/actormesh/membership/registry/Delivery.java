@@ -1,0 +1,92 @@
+package io.actormesh.membership.registry;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/**
+ * The flow control for sending this node's entry to one peer. A slow peer gets fewer messages and
+ * later resends. Otherwise, the work that it has to catch up on would grow with its delay.
+ */
+final class Delivery {
+
+  /** The base revision that stands for a message with the full entry. */
+  static final long FULL_ENTRY = 0;
+
+  /** The number of revisions that are sent before the peer must acknowledge the latest one. */
+  private static final int WINDOW = 3;
+
+  private static final int MAX_DOUBLINGS = 4;
+  private static final int ROUND_TRIPS_BEFORE_RESEND = 2;
+
+  /** The limit on a measurement, which may include an outage or a step of the clock. */
+  private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(10);
+
+  private final Duration resendInterval;
+  private Duration roundTrip;
+  private long sentRevision = FULL_ENTRY;
+  private Instant sentAt = Instant.EPOCH;
+
+  /** The first send since the peer last acknowledged everything. Its round trip is measured. */
+  private long firstRevision;
+
+  private Instant firstSentAt = Instant.EPOCH;
+  private int unacknowledgedSends;
+  private int resends;
+
+  /**
+   * Creates a delivery to a peer that has been sent nothing.
+   *
+   * @param roundTrip the estimate that applies until the peer's first acknowledgment
+   */
+  Delivery(Duration resendInterval, Duration roundTrip) {
+    this.resendInterval = resendInterval;
+    this.roundTrip = roundTrip;
+  }
+
+  /**
+   * Records a send if one is due, and returns the revision that its delta may be based on. That is
+   * the previously sent one, because messages arrive in order. A resend contains the full entry.
+   */
+  OptionalLong sendIfDue(long revision, Instant now) {
+    boolean isNew = revision > sentRevision && unacknowledgedSends < WINDOW;
+    if (!isNew && now.isBefore(sentAt.plus(resendDelay()))) {
+      return OptionalLong.empty();
+    }
+    long base = isNew ? sentRevision : FULL_ENTRY;
+    if (unacknowledgedSends++ == 0) {
+      firstRevision = revision;
+      firstSentAt = now;
+    }
+    resends += isNew ? 0 : 1;
+    sentRevision = revision;
+    sentAt = now;
+    return OptionalLong.of(base);
+  }
+
+  private Duration resendDelay() {
+    Duration backoff = resendInterval.multipliedBy(1L << Math.min(MAX_DOUBLINGS, resends));
+    Duration measured = roundTrip.multipliedBy(ROUND_TRIPS_BEFORE_RESEND);
+    return backoff.compareTo(measured) > 0 ? backoff : measured;
+  }
+
+  void onAck(long revision, Instant now) {
+    if (firstRevision > 0 && revision >= firstRevision) {
+      firstRevision = 0;
+      Duration elapsed = Duration.between(firstSentAt, now);
+      roundTrip = elapsed.compareTo(MAX_ROUND_TRIP) < 0 ? elapsed : MAX_ROUND_TRIP;
+    }
+    if (revision >= sentRevision) {
+      unacknowledgedSends = 0;
+      resends = 0;
+    }
+  }
+
+  long sentRevision() {
+    return sentRevision;
+  }
+
+  Duration roundTrip() {
+    return roundTrip;
+  }
+}
