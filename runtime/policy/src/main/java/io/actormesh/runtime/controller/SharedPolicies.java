@@ -3,6 +3,7 @@ package io.actormesh.runtime.controller;
 import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,7 +19,13 @@ import org.apache.pekko.util.ByteString;
 /** Reads and writes policies in Distributed Data, either through gossip or with majority reads. */
 final class SharedPolicies {
 
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+  /**
+   * The timeouts of successive attempts of a majority read. They grow because a late response is
+   * discarded, so a starved node might never finish. The last is below the replicator's ask
+   * timeout.
+   */
+  private static final List<Duration> READ_TIMEOUTS =
+      List.of(Duration.ofSeconds(3), Duration.ofSeconds(6), Duration.ofSeconds(15));
 
   private final ReplicatorMessageAdapter<PolicyKeeper.Command, LWWMap<String, ByteString>>
       replicator;
@@ -97,22 +104,25 @@ final class SharedPolicies {
   void fetchNames(Function<Set<String>, PolicyKeeper.Command> adapter) {
     get(
         PolicyTable.NAMES,
+        0,
         found -> adapter.apply(found.map(PolicyTable::names).orElseGet(Set::of)));
   }
 
   /** Reads a policy from a majority of the nodes. */
   void fetch(String name, Function<Optional<StoredPolicy>, PolicyKeeper.Command> adapter) {
-    get(PolicyTable.keyOf(name), found -> adapter.apply(found.flatMap(PolicyTable::read)));
+    get(PolicyTable.keyOf(name), 0, found -> adapter.apply(found.flatMap(PolicyTable::read)));
   }
 
   private void get(
       Key<LWWMap<String, ByteString>> map,
+      int attempt,
       Function<Optional<LWWMap<String, ByteString>>, PolicyKeeper.Command> adapter) {
+    Duration timeout = READ_TIMEOUTS.get(Math.min(attempt, READ_TIMEOUTS.size() - 1));
     replicator.askGet(
-        replyTo -> new Replicator.Get<>(map, new Replicator.ReadMajority(READ_TIMEOUT), replyTo),
+        replyTo -> new Replicator.Get<>(map, new Replicator.ReadMajority(timeout), replyTo),
         response ->
             response instanceof Replicator.GetFailure<?>
-                ? new ReadTimedOut(() -> get(map, adapter))
+                ? new ReadTimedOut(() -> get(map, attempt + 1, adapter))
                 : adapter.apply(
                     response instanceof Replicator.GetSuccess<LWWMap<String, ByteString>> found
                         ? Optional.of(found.dataValue())
