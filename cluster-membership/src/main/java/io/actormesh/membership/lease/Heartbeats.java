@@ -5,8 +5,6 @@ import static io.actormesh.membership.lease.LeaseClock.NEVER;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
 import io.actormesh.membership.lease.LeaseHeartbeat.Request;
-import java.nio.ByteBuffer;
-import java.util.SplittableRandom;
 
 /** Decides the hold times that this node requests and grants, and sends them to the members. */
 final class Heartbeats {
@@ -16,8 +14,6 @@ final class Heartbeats {
    * and would otherwise break the links of a member one by one, whenever gossip needs them.
    */
   private static final long PADDING_INTERVAL_MILLIS = 30_000;
-
-  private static final byte[] PADDING = incompressible(2_048);
 
   private final Voters voters;
   private final LeaseTerms terms;
@@ -72,7 +68,7 @@ final class Heartbeats {
             token,
             urgent,
             opinions.equals(Opinions.NONE) ? null : opinions,
-            padded ? ByteBuffer.wrap(PADDING) : null));
+            padded));
   }
 
   /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */
@@ -95,11 +91,5 @@ final class Heartbeats {
    */
   boolean confirms(Peer peer) {
     return !peer.revoked && !(voters.hasEarlierRelease() && voters.isSuspected(peer));
-  }
-
-  private static byte[] incompressible(int size) {
-    byte[] bytes = new byte[size];
-    new SplittableRandom(size).nextBytes(bytes);
-    return bytes;
   }
 }

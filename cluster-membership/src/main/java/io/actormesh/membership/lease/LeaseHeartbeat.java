@@ -1,30 +1,22 @@
 package io.actormesh.membership.lease;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.registry.ControlMessage;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The only message of the lease protocol. It requests a confirmation, confirms the recipient's
  * latest request, and repeats all of the sender's opinions, so a lost message needs no retry. Times
- * are in milliseconds.
- *
- * <p>The names of the class and its fields are part of the wire format. The records that every
- * heartbeat contains are sent as arrays, because their field names would double the size. Add a
- * field to those only at the end, where an earlier release ignores it.
+ * are in milliseconds. {@link HeartbeatFormat} defines its encoding.
  *
  * @param to the incarnation of the recipient, because another process may have taken its address
  * @param echo the response to the recipient's latest request, or null before the first request
  * @param token the highest fencing token that the sender knows
  * @param urgent whether the recipient should respond immediately
  * @param opinions the sender's view of the faults in the mesh, or null if it knows of none
- * @param padding random bytes that test whether the link delivers full-sized packets
+ * @param padded whether the encoding ends with filler, which tests whether the link delivers
+ *     full-sized packets
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record LeaseHeartbeat(
     NodeId from,
     long to,
@@ -33,8 +25,7 @@ public record LeaseHeartbeat(
     long token,
     boolean urgent,
     @Nullable Opinions opinions,
-    @Nullable ByteBuffer padding)
-    implements ControlMessage {
+    boolean padded) {
 
   /**
    * A request for a confirmation.
@@ -45,7 +36,6 @@ public record LeaseHeartbeat(
    * @param confirmed whether the recipient has ever confirmed the sender
    * @param startedAt the sender's start time on its wall clock, which only breaks ties
    */
-  @JsonFormat(shape = Shape.ARRAY)
   public record Request(long sentAt, long hold, boolean early, boolean confirmed, long startedAt) {}
 
   /**
@@ -56,7 +46,6 @@ public record LeaseHeartbeat(
    * @param hold the length of the confirmation, counted from the request; 0 if it is refused
    * @param extension the time by which the responder has extended its timeouts due to starvation
    */
-  @JsonFormat(shape = Shape.ARRAY)
   public record Echo(long sentAt, long delay, long hold, long extension) {}
 
   /**

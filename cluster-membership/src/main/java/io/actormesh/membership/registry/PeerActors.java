@@ -12,7 +12,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 /**
  * Locates a system actor that has the same name on every node. This class is thread-safe.
  *
- * @param <T> the message type, which must implement {@link ControlMessage}
+ * @param <T> the message type, which needs a serializer, as a {@link ControlMessage} has
  */
 public final class PeerActors<T> {
 

@@ -84,7 +84,7 @@ enum MissingStep {
     @Override
     public void send(NodeId member, LeaseHeartbeat sent) {
       lastSentAt = sent.request().sentAt();
-      host.send(member, sent, sent.padding() != null && missing != PADDING);
+      host.send(member, sent, sent.padded() && missing != PADDING);
     }
 
     @Override
@@ -100,7 +100,7 @@ enum MissingStep {
               received.token(),
               received.urgent(),
               received.opinions() == null ? null : change(received.opinions()),
-              null));
+              false));
     }
 
     private Echo change(Echo echo) {

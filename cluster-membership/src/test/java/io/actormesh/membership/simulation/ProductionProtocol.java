@@ -97,7 +97,7 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
 
   @Override
   public void send(NodeId member, LeaseHeartbeat heartbeat) {
-    host.send(member, heartbeat, heartbeat.padding() != null);
+    host.send(member, heartbeat, heartbeat.padded());
   }
 
   @Override
