@@ -19,8 +19,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class MembershipView {
 
-  /** Pekko's default number of members that monitor each node. */
-  private static final int MAX_MONITORS = 9;
+  /** The default number of members whose failure detectors monitor each node. */
+  public static final int MAX_MONITORS = 5;
 
   private final long version;
   private final NodeId self;

@@ -2,6 +2,7 @@ package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
 import java.time.Duration;
@@ -78,7 +79,7 @@ public final class ClusterConfig {
     put("pekko.io.tcp.register-timeout", "5m");
     // Artery repeats the handshake before a message, in case the peer has restarted. At Pekko's
     // default of 1 s, that triples the messages of an idle mesh. A restarted node begins its own.
-    put(artery + "advanced.inject-handshake-interval", "10s");
+    put(artery + "advanced.inject-handshake-interval", "30s");
     put(artery + "transport", settings.tls().isPresent() ? "tls-tcp" : "tcp");
     settings.tls().ifPresent(this::configureTls);
   }
@@ -152,6 +153,8 @@ public final class ClusterConfig {
               true);
       put(resolver + "stable-after", Duration.ofMillis(terms.backstopAfter()));
       put(resolver + "down-all-when-unstable", "off");
+      // The protocol tests every link, so Pekko's default of 9 would only add messages.
+      put(detector + "monitored-by-nr-of-members", MembershipView.MAX_MONITORS);
       // A node whose port refuses connections may be only isolated, and needs this long to down
       // itself.
       put("pekko.cluster.down-removal-margin", pause.plus(shutdownAfter));

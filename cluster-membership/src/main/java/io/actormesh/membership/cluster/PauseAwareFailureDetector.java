@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.remote.FailureDetector;
@@ -19,8 +20,8 @@ import scala.concurrent.duration.FiniteDuration;
  * suspension or thread starvation, this node would mark all members as unreachable and gossip that
  * result before reading the heartbeats that arrived during the pause.
  *
- * <p>In a starved mesh, the acceptable pause grows by the extension that the lease protocol has
- * measured. A false suspicion removes no node, but it fails calls and delays joins.
+ * <p>In a starved mesh, and while either node is starting, the lease protocol extends the
+ * acceptable pause. A false suspicion removes no node, but it fails calls and delays joins.
  *
  * <p>{@link ClusterConfig} selects this class. Pekko creates one instance for each monitored member
  * and polls it every {@code unreachable-nodes-reaper-interval}.
@@ -34,10 +35,12 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
   private static final long DEVIATIONS_AT_THRESHOLD = 5;
 
   /** The extensions by event stream. Pekko gives a detector no other reference to its system. */
-  private static final Map<EventStream, LongSupplier> EXTENSIONS = new ConcurrentHashMap<>();
+  private static final Map<EventStream, ToLongFunction<String>> EXTENSIONS =
+      new ConcurrentHashMap<>();
 
   private final PauseAwareClock clock;
-  private final LongSupplier extensionMillis;
+  private final ToLongFunction<String> extensionMillis;
+  private volatile String address = "";
   private long lastAvailableAt;
 
   /**
@@ -47,14 +50,17 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
    */
   public PauseAwareFailureDetector(Config config, EventStream events) {
     this(
-        config, events, PauseAwareClock::monotonicMillis, EXTENSIONS.getOrDefault(events, () -> 0));
+        config,
+        events,
+        PauseAwareClock::monotonicMillis,
+        EXTENSIONS.getOrDefault(events, member -> 0));
   }
 
   PauseAwareFailureDetector(
       Config config,
       @Nullable EventStream events,
       LongSupplier ticker,
-      LongSupplier extensionMillis) {
+      ToLongFunction<String> extensionMillis) {
     super(
         config.getDouble("threshold"),
         config.getInt("max-sample-size"),
@@ -68,8 +74,12 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
     this.extensionMillis = extensionMillis;
   }
 
-  /** Extends the acceptable pause of the detectors that the actor system creates from now on. */
-  static void extendBy(ActorSystem<?> system, LongSupplier extensionMillis) {
+  /**
+   * Extends the acceptable pause of the detectors that the actor system creates from now on.
+   *
+   * @param extensionMillis returns the extension for a member's {@code host:port}
+   */
+  static void extendBy(ActorSystem<?> system, ToLongFunction<String> extensionMillis) {
     EventStream events = system.classicSystem().eventStream();
     EXTENSIONS.put(events, extensionMillis);
     var unused = system.getWhenTerminated().whenComplete((done, e) -> EXTENSIONS.remove(events));
@@ -82,7 +92,17 @@ public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
       lastAvailableAt = now;
       return true;
     }
-    return now - lastAvailableAt < extensionMillis.getAsLong();
+    return now - lastAvailableAt < extensionMillis.applyAsLong(address);
+  }
+
+  /**
+   * Records the member that this detector monitors. Pekko marks the method as internal, but offers
+   * a detector no other way to learn it. {@code PauseAwareFailureDetectorTest} fails if it changes.
+   */
+  @Override
+  public void setAddress(String pekkoAddress) {
+    super.setAddress(pekkoAddress);
+    address = pekkoAddress.substring(pekkoAddress.indexOf('@') + 1);
   }
 
   private static FiniteDuration duration(Config config, String key) {

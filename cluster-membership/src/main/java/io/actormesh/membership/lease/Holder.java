@@ -48,12 +48,17 @@ final class Holder {
   private boolean revoked;
   private boolean downed;
 
-  Holder(Voters voters, LeaseTerms terms, LeaseClock clock, LeaseEnvironment environment) {
+  Holder(
+      Voters voters,
+      LeaseTerms terms,
+      LeaseClock clock,
+      Startup startup,
+      LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.clock = clock;
     this.environment = environment;
-    this.startup = new Startup(voters, terms, environment);
+    this.startup = startup;
   }
 
   void add(LeasedWork added) {
@@ -139,7 +144,7 @@ final class Holder {
     updatedAt = now;
     if (!revoked && voters.hasJoined()) {
       renew(now);
-      excusedAt = startup.isExcused(voters.self(), voters.joinedAt(), now) ? now : excusedAt;
+      excusedAt = startup.excuses(voters.self()) ? now : excusedAt;
       isolatedFor = now > lastCallAt && now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
     }
     long haltAt = halts ? haltAt() : FOREVER;

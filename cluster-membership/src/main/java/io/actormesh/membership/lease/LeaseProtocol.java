@@ -40,6 +40,7 @@ public final class LeaseProtocol {
   private final LeaseClock clock;
   private final Voters voters;
   private final Starvation starvation;
+  private final Startup startup;
   private final Holder holder;
   private final Suspicions suspicions;
   private final Revocations revocations;
@@ -62,8 +63,9 @@ public final class LeaseProtocol {
     this.clock = new LeaseClock(timers, environment::wallMillis);
     this.voters = new Voters(self, environment.wallMillis(), majority, terms);
     this.starvation = new Starvation(terms);
-    this.holder = new Holder(voters, terms, clock, environment);
-    this.suspicions = new Suspicions(voters, terms, environment);
+    this.startup = new Startup(voters, terms, environment);
+    this.holder = new Holder(voters, terms, clock, startup, environment);
+    this.suspicions = new Suspicions(voters, terms, startup, environment);
     this.revocations = new Revocations(voters, terms, environment);
     this.takeovers = new Takeovers(voters, environment::wallMillis);
     this.heartbeats = new Heartbeats(voters, terms, holder, starvation, environment);
@@ -74,9 +76,12 @@ public final class LeaseProtocol {
     return holder.isHeld();
   }
 
-  /** Returns the time by which the failure detector should extend its timeout due to starvation. */
-  public long extensionMillis() {
-    return starvation.measured();
+  /**
+   * Returns the time by which Pekko's failure detector should extend its timeout for a member. Each
+   * false suspicion causes rounds of gossip, which would slow a starved mesh further.
+   */
+  public long extensionMillis(String address) {
+    return starvation.measured() + (startup.excusesLinkTo(address) ? terms.startupTime() : 0);
   }
 
   /** Declares work that runs under the lease. */
@@ -210,6 +215,7 @@ public final class LeaseProtocol {
     boolean wasPaused = delay >= Holder.PAUSE_MILLIS;
     boolean suspended = clock.detectSuspension(() -> holder.onSuspension(now));
     starvation.update(voters.electorate(), delay, now);
+    startup.update(now);
     long deadline = holder.update(wasPaused, starvation.current(), now);
     boolean isNews = !holder.isRevoked() && judge(now);
     boolean needsToken =

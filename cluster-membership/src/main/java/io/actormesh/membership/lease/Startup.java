@@ -1,19 +1,57 @@
 package io.actormesh.membership.lease;
 
 import io.actormesh.membership.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The time in which a new member may be silent. The member and its peers apply the same rule, so
+ * The new members whose timeouts have yet to begin. A member and its peers apply the same rule, so
  * that an isolated member still downs itself at about the time at which they remove it. Waiting
  * costs little, because a starting member gets no calls and no partitions while others are ready.
  */
-record Startup(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+final class Startup {
 
-  /** Returns whether the timeouts of a member, which may be this node, have yet to begin. */
-  boolean isExcused(NodeId member, long knownSince, long now) {
-    // An earlier release would remove the member after its fixed time.
-    return now - knownSince < terms.startupTime()
-        && !voters.hasEarlierRelease()
-        && environment.isStarting(member);
+  private final Voters voters;
+  private final LeaseTerms terms;
+  private final LeaseEnvironment environment;
+  private volatile List<NodeId> excused = List.of();
+
+  Startup(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+    this.voters = voters;
+    this.terms = terms;
+    this.environment = environment;
+  }
+
+  void update(long now) {
+    List<NodeId> starting = new ArrayList<>();
+    // An earlier release, or the resolver of another strategy, removes a member after a fixed time.
+    if (voters.isCountBased() && !voters.hasEarlierRelease()) {
+      addIfStarting(voters.self(), now - voters.joinedAt(), starting);
+      for (Peer peer : voters.peers()) {
+        addIfStarting(peer.id, now - peer.link.createdAt(), starting);
+      }
+    }
+    excused = starting;
+  }
+
+  private void addIfStarting(NodeId member, long knownFor, List<NodeId> starting) {
+    if (knownFor < terms.startupTime() && environment.isStarting(member)) {
+      starting.add(member);
+    }
+  }
+
+  /** Returns whether a member, which may be this node, may be silent. */
+  boolean excuses(NodeId member) {
+    return excused.contains(member);
+  }
+
+  /** Returns whether either end of a link may be silent. Any thread may call this method. */
+  boolean excusesLinkTo(String address) {
+    for (NodeId member : excused) {
+      if (member.address().equals(address) || member.equals(voters.self())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

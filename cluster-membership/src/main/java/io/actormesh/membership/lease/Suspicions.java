@@ -35,11 +35,11 @@ final class Suspicions {
   private boolean anyReported;
   private long unheardAfter;
 
-  Suspicions(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+  Suspicions(Voters voters, LeaseTerms terms, Startup startup, LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.environment = environment;
-    this.startup = new Startup(voters, terms, environment);
+    this.startup = startup;
   }
 
   /** Reviews all links, and returns whether this node has made a new accusation. */
@@ -82,7 +82,7 @@ final class Suspicions {
   private void review(Peer peer, long extension, long now) {
     Link link = peer.link;
     link.unheardAt = isWitness(peer, now) ? link.unheardAt : now;
-    if (startup.isExcused(peer.id, link.createdAt(), now)) {
+    if (startup.excuses(peer.id)) {
       link.excuse(now);
       return;
     }
@@ -104,7 +104,8 @@ final class Suspicions {
   private void probe(Peer peer, long now) {
     Link link = peer.link;
     Request request = peer.request();
-    if (link.silence(now) <= terms.lateAfter(voters.size())) {
+    // In a starved mesh, a probe would only add to the work of a slow member.
+    if (link.silence(now) <= unheardAfter) {
       link.refused = false;
     } else if (isCandidate(peer) && request != null && request.early() && now >= link.nextProbeAt) {
       link.nextProbeAt = now + PROBE_INTERVAL_MILLIS;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.remote.DefaultFailureDetectorRegistry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +25,7 @@ class PauseAwareFailureDetectorTest {
   private long nowMillis = 1_000_000;
   private long extensionMillis;
   private final PauseAwareFailureDetector detector =
-      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis, () -> extensionMillis);
+      new PauseAwareFailureDetector(CONFIG, null, () -> nowMillis, member -> extensionMillis);
 
   @BeforeEach
   void receiveRegularHeartbeats() {
@@ -82,6 +84,27 @@ class PauseAwareFailureDetectorTest {
     extensionMillis = 10_000;
     assertThat(staysAvailableFor(Duration.ofSeconds(8))).isTrue();
     assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
+  }
+
+  @Test
+  void extensionAppliesToTheMemberThatPekkoMonitorsWithTheDetector() {
+    DefaultFailureDetectorRegistry<Address> registry =
+        new DefaultFailureDetectorRegistry<>(
+            () ->
+                new PauseAwareFailureDetector(
+                    CONFIG, null, () -> nowMillis, member -> member.equals("a:1") ? 60_000 : 0));
+    Address starting = new Address("pekko", "mesh", "a", 1);
+    Address ready = new Address("pekko", "mesh", "b", 1);
+    registry.heartbeat(starting);
+    registry.heartbeat(ready);
+
+    for (int poll = 0; poll < 100; poll++) {
+      nowMillis += POLL_INTERVAL_MILLIS;
+      assertThat(registry.isAvailable(starting)).isTrue();
+      var unused = registry.isAvailable(ready);
+    }
+
+    assertThat(registry.isAvailable(ready)).isFalse();
   }
 
   private boolean staysAvailableFor(Duration silence) {

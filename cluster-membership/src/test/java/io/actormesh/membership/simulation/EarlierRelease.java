@@ -216,7 +216,7 @@ final class EarlierRelease implements Protocol {
   }
 
   @Override
-  public long failureDetectorExtensionMillis() {
+  public long failureDetectorExtensionMillis(String address) {
     return extensionMillis(host.slowdown());
   }
 }

@@ -16,7 +16,7 @@ final class FailureDetector {
     RESPONSE
   }
 
-  private static final int MONITORED_MEMBERS = 9;
+  private static final int MONITORED_MEMBERS = 5;
   private static final long INTERVAL_MILLIS = 1_000;
   private static final long MAX_CLOCK_STEP_MILLIS = 500;
 
@@ -65,7 +65,7 @@ final class FailureDetector {
   }
 
   private boolean exceedsExtension(Node peer, long overdueMillis) {
-    return overdueMillis >= node.protocol().failureDetectorExtensionMillis()
+    return overdueMillis >= node.protocol().failureDetectorExtensionMillis(peer.machine.address)
         || world.network.isRefused(node, peer);
   }
 

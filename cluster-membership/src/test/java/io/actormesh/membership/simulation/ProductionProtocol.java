@@ -71,8 +71,8 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   }
 
   @Override
-  public long failureDetectorExtensionMillis() {
-    return protocol.extensionMillis();
+  public long failureDetectorExtensionMillis(String address) {
+    return protocol.extensionMillis(address);
   }
 
   @Override

@@ -33,7 +33,7 @@ interface Protocol {
   void beforeStart(Runnable start);
 
   /** Returns the addition to the acceptable pause. It is ignored for a port that is refused. */
-  long failureDetectorExtensionMillis();
+  long failureDetectorExtensionMillis(String address);
 
   default long acceptablePauseMillis() {
     return 5_000;

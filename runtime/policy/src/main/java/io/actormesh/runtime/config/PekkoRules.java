@@ -108,7 +108,7 @@ final class PekkoRules {
     honored(DEFAULT, CLUSTER, "unreachable-nodes-reaper-interval", "periodic-tasks-initial-delay");
     honored(DEFAULT, CLUSTER, "retry-unsuccessful-join-after", "jmx.multi-mbeans-in-same-jvm");
     honored(DEFAULT, CLUSTER, "log-info", "split-brain-resolver.down-all-when-unstable");
-    honored(DEFAULT, CLUSTER, "down-removal-margin");
+    honored(DEFAULT, CLUSTER, "down-removal-margin", "failure-detector.monitored-by-nr-of-members");
     replaced(FIXED, CLUSTER + "downing-provider-class", "actormesh.cluster.split-brain");
     for (String key : List.of("implementation-class", "min-std-deviation")) {
       replaced(FIXED, CLUSTER + "failure-detector." + key, "actormesh.cluster.failure-detector");
