@@ -21,7 +21,7 @@ import java.util.function.LongConsumer;
  * timer then draws all conclusions from that state.
  *
  * <p>One thread at a time must call the methods and run the timers, except that any thread may call
- * {@link #isHeld} and {@link #extensionMillis}.
+ * {@link #isHeld}, {@link #isStarved} and {@link #extensionMillis}.
  */
 public final class LeaseProtocol {
 
@@ -82,6 +82,11 @@ public final class LeaseProtocol {
    */
   public long extensionMillis(String address) {
     return starvation.measured() + (startup.excusesLinkTo(address) ? terms.startupTime() : 0);
+  }
+
+  /** Returns whether this node's timers or its fastest majority have recently been 500 ms late. */
+  public boolean isStarved() {
+    return starvation.measured() >= terms.extension(Holder.PAUSE_MILLIS);
   }
 
   /** Declares work that runs under the lease. */

@@ -45,6 +45,11 @@ public final class MajorityLease {
     return countBased;
   }
 
+  /** Returns whether this node, or most of the mesh, is too slow to judge other nodes by time. */
+  public boolean isStarved() {
+    return protocol.isStarved();
+  }
+
   /** Declares work that runs under the lease. */
   public void add(LeasedWork work) {
     thread.execute(() -> protocol.add(work));

@@ -65,7 +65,13 @@ final class CallFeature implements Feature {
         QuotaExchange.start(node.system(), registry, node.quotas(), node.timers());
     var unused = node.registry().subscribe(snapshot -> onMembersChanged.run());
     node.outliers()
-        .onChange(EvidenceExchange.start(node.system(), registry, node.evidence(), node.timers()));
+        .onChange(
+            EvidenceExchange.start(
+                node.system(),
+                registry,
+                node.evidence(),
+                node.membership().lease()::isStarved,
+                node.timers()));
     hooks.warnings("limits", node.metrics().limitHolders()::warnings);
     hooks.warnings("external", node.externals()::warnings);
     hooks.warnings("remote-clusters", node.remoteClusters()::warnings);

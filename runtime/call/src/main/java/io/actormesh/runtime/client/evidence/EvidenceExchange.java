@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -71,6 +72,7 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
   private final TimerScheduler<Command> timers;
   private final Supplier<RegistrySnapshot> members;
   private final CallerEvidence evidence;
+  private final BooleanSupplier starved;
   private final Ticker ticker;
   private final EjectionQuorum quorum = new EjectionQuorum();
   private final PeerActors<Command> nodes;
@@ -83,11 +85,13 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
       TimerScheduler<Command> timers,
       Supplier<RegistrySnapshot> members,
       CallerEvidence evidence,
+      BooleanSupplier starved,
       Ticker ticker) {
     super(context);
     this.timers = timers;
     this.members = members;
     this.evidence = evidence;
+    this.starved = starved;
     this.ticker = ticker;
     this.nodes = new PeerActors<>(context.getSystem(), NAME);
   }
@@ -96,6 +100,7 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
    * Starts this node's exchange actor. Must be called only once per actor system.
    *
    * @param members supplies the current cluster members
+   * @param starved tests whether this node is starved, in which case it reports nothing
    * @return a callback to run when the set of endpoints that this node suspects may have changed.
    *     The callback is fast and may run on any thread
    */
@@ -103,12 +108,14 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
       ActorSystem<?> system,
       Supplier<RegistrySnapshot> members,
       CallerEvidence evidence,
+      BooleanSupplier starved,
       Ticker ticker) {
     Behavior<Command> behavior =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
-                    timers -> new EvidenceExchange(context, timers, members, evidence, ticker)));
+                    timers ->
+                        new EvidenceExchange(context, timers, members, evidence, starved, ticker)));
     ActorRef<Command> exchange =
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), NAME, DISPATCHER);
@@ -142,7 +149,11 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
   private Behavior<Command> onTick() {
     long now = ticker.nowNanos();
     RegistrySnapshot snapshot = members.get();
-    broadcast(evidence.report(quorum.suspected(), now), snapshot, now);
+    SuspicionReport report = evidence.report(quorum.suspected(), now);
+    // In a starved mesh, every node finds others slow, and all-to-all reports would add to the
+    // load.
+    boolean withheld = !report.equals(SuspicionReport.NONE) && starved.getAsBoolean();
+    broadcast(withheld ? SuspicionReport.NONE : report, snapshot, now);
     Map<String, String> names =
         snapshot.entries().values().stream()
             .collect(Collectors.toMap(node -> node.id().address(), node -> node.node().name()));
@@ -159,7 +170,7 @@ public final class EvidenceExchange extends AbstractBehavior<EvidenceExchange.Co
       evidence.applyQuorum(agreed, now);
       ejectionsApplied = !agreed.isEmpty();
     }
-    if (!quorum.isIdle()) {
+    if (withheld || !quorum.isIdle()) {
       timers.startSingleTimer(
           TimerEvent.TICK,
           TimerEvent.TICK,
