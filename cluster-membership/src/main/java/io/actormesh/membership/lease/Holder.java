@@ -172,7 +172,10 @@ final class Holder {
    */
   private long isolatedAt(long extension) {
     long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
-    long heardAt = voters.electorate().highest(peer -> peer.link.heardAt(), peer -> NEVER);
+    long heardAt =
+        voters
+            .electorate()
+            .highest(peer -> peer.link.heardAt() + peer.link.extension, peer -> NEVER);
     return Math.max(
         deadline(Deadline.CONTACT),
         Math.max(Math.max(settled, excusedAt), heardAt) + terms.acceptablePause());

@@ -175,6 +175,7 @@ public final class LeaseProtocol {
 
   private void onEcho(Peer peer, Echo echo, long now) {
     peer.link.onEcho(echo.sentAt(), echo.delay(), now);
+    peer.link.extension = echo.extension();
     peer.confirmation.extendContact(echo.sentAt() + terms.acceptablePause() + echo.extension());
     if (echo.hold() > 0) {
       holder.onConfirmed(peer, echo.sentAt(), echo.hold(), now);

@@ -22,6 +22,9 @@ final class Link {
   /** Whether the member's port refused the latest connection since its responses became late. */
   boolean refused;
 
+  /** The time by which the member has extended its timeouts, according to its latest echo. */
+  long extension;
+
   /** The time from which the port may be tested again. */
   long nextProbeAt = NEVER;
 
