@@ -84,9 +84,9 @@ public final class LeaseProtocol {
     return starvation.measured() + (startup.excusesLinkTo(address) ? terms.startupTime() : 0);
   }
 
-  /** Returns whether this node's timers or its fastest majority have recently been 500 ms late. */
+  /** Returns whether this node's timers or its fastest majority have recently been late. */
   public boolean isStarved() {
-    return starvation.measured() >= terms.extension(Holder.PAUSE_MILLIS);
+    return starvation.measured() > 0;
   }
 
   /** Declares work that runs under the lease. */
