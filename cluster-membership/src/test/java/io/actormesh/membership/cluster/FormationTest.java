@@ -211,8 +211,9 @@ class FormationTest {
 
     Files.delete(obstacle);
 
-    await().atMost(TIMEOUT).until(() -> !file.load().mesh().outdated());
-    assertThat(file.load().mesh().members()).hasSize(2);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> file.load().mesh(), mesh -> !mesh.outdated() && mesh.members().size() == 2);
     assertThat(membership.warnings()).noneMatch(text -> text.contains("Failed to save"));
   }
 
