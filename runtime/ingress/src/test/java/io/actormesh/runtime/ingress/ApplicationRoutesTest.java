@@ -250,7 +250,8 @@ class ApplicationRoutesTest {
             BodyHandlers.ofString());
 
     assertThat(awaitStall(produced)).isLessThan(LARGE / 2);
-    assertThat(ingress.reservedForBodies()).isBetween(1L, 300_000L);
+    // The connections of earlier tests share the budget, and may still be closing.
+    await().untilAsserted(() -> assertThat(ingress.reservedForBodies()).isBetween(1L, 300_000L));
     assertThat(ingress.ingress.inFlight()).isZero();
     routes.gate.complete("open");
     assertThat(response.get(60, SECONDS).body()).isEqualTo(Long.toString(LARGE));
