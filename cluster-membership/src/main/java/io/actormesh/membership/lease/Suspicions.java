@@ -34,6 +34,7 @@ final class Suspicions {
   private Set<NodeId> accused = Set.of();
   private boolean anyReported;
   private long unheardAfter;
+  private long startingAt = LeaseClock.NEVER;
 
   Suspicions(Voters voters, LeaseTerms terms, Startup startup, LeaseEnvironment environment) {
     this.voters = voters;
@@ -46,6 +47,7 @@ final class Suspicions {
   boolean update(Starvation starvation, long now) {
     long extension = starvation.current();
     unheardAfter = terms.lateAfter(voters.size()) + starvation.measured();
+    startingAt = startup.excuses(voters.self()) ? now : startingAt;
     late = new ArrayList<>();
     broken = new ArrayList<>();
     anyReported = false;
@@ -92,8 +94,11 @@ final class Suspicions {
             && (link.age(now) > terms.lateAfter(voters.size()) + extension || suspectedFor >= 0);
     if (link.late) {
       late.add(peer.id);
-      if (link.age(now) > terms.brokenAfter(voters.size()) + extension
-          || suspectedFor > terms.stableAfter() + extension) {
+      boolean overdue =
+          link.age(now) > terms.brokenAfter(voters.size()) + extension
+              || suspectedFor > terms.stableAfter() + extension;
+      // The other end begins to review the link only when this node is ready.
+      if (overdue && now - startingAt > terms.stableAfter()) {
         broken.add(peer.id);
       }
     }
@@ -118,7 +123,7 @@ final class Suspicions {
     nomination.add(
         new Candidate(
             voters.self(),
-            voters.isJoining(),
+            voters.isJoining() || startup.excuses(voters.self()),
             false,
             history.count(voters.self()),
             voters.startedAt()));
@@ -127,7 +132,7 @@ final class Suspicions {
         nomination.add(
             new Candidate(
                 peer.id,
-                peer.isJoining(),
+                peer.isJoining() || startup.excuses(peer.id),
                 peer.link.late,
                 history.count(peer.id),
                 peer.startedAt()));

@@ -68,8 +68,8 @@ class SnapshotBuilderTest {
     "5,  4 5,       false",
     "5,  1,         true",
     "5,  3 4 5,     true",
-    "50, 3 4 5 6,   false",
-    "50, 3 4 5 6 7, true",
+    "50, 3 4,       false",
+    "50, 3 4 5,     true",
   })
   void memberIsUnreachableIfThisNodeOrAMajorityOfItsMonitorsSuspectsIt(
       int members, String observers, boolean unreachable) {
