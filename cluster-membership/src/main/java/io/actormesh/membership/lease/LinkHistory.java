@@ -3,6 +3,7 @@ package io.actormesh.membership.lease;
 import io.actormesh.membership.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The links that were late within the last minute or two. The links of a node with packet loss fail
@@ -28,8 +29,12 @@ final class LinkHistory {
     }
   }
 
-  /** Returns the number of members with which a member has had a late link. */
-  int count(NodeId member) {
-    return lateAt.getOrDefault(member, Map.of()).size();
+  /**
+   * Returns the number of members with which a member has had a late link.
+   *
+   * @param remains excludes the removed members, which were themselves the cause of their links
+   */
+  int count(NodeId member, Predicate<NodeId> remains) {
+    return (int) lateAt.getOrDefault(member, Map.of()).keySet().stream().filter(remains).count();
   }
 }

@@ -125,7 +125,7 @@ final class Suspicions {
             voters.self(),
             voters.isJoining() || startup.excuses(voters.self()),
             false,
-            history.count(voters.self()),
+            history.count(voters.self(), this::remains),
             voters.startedAt()));
     for (Peer peer : voters.peers()) {
       if (isCandidate(peer)) {
@@ -134,7 +134,7 @@ final class Suspicions {
                 peer.id,
                 peer.isJoining() || startup.excuses(peer.id),
                 peer.link.late,
-                history.count(peer.id),
+                history.count(peer.id, this::remains),
                 peer.startedAt()));
       }
     }
@@ -180,6 +180,11 @@ final class Suspicions {
         .filter(subject -> !subject.link.refused || broken.contains(subject.id))
         .map(subject -> subject.id)
         .toList();
+  }
+
+  private boolean remains(NodeId member) {
+    Peer peer = voters.peer(member);
+    return peer == null ? member.equals(voters.self()) : isCandidate(peer);
   }
 
   private static boolean isCandidate(Peer peer) {

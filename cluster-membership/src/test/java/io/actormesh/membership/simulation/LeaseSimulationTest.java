@@ -87,6 +87,16 @@ class LeaseSimulationTest {
   }
 
   @Test
+  void linksToARemovedNodeDoNotCountAgainstItsPeers() {
+    for (long seed : Simulation.seeds(10)) {
+      Schedule schedule = new Schedule("second fault", seed, 5).mayEnd(5);
+      schedule.cut(5, 1, 2).waitSeconds(25).heal().awaitWhole();
+
+      run(schedule.cut(5, 1).waitSeconds(30));
+    }
+  }
+
+  @Test
   void isolatedNodeThatIsStillStartingIsRemovedAfterAMinute() {
     for (long seed : Simulation.seeds(10)) {
       Schedule schedule = new Schedule("isolated while starting", seed, 5).absent(5).mayEnd(5);
