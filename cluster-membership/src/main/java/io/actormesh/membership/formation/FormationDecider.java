@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -329,6 +330,15 @@ final class FormationDecider implements Extension {
     }
     Duration stableFor = Duration.ofMillis(now - stableSince);
     Verdict verdict = currentRule.evaluate(selfAddress, candidates, results, stableFor);
+    Optional<String> silent = formationPromise.renewIfSilent(results, now);
+    if (silent.isPresent() && !(verdict instanceof Verdict.Join)) {
+      verdict =
+          new Verdict.Wait(
+              silent.get()
+                  + " was about to form a mesh and does not respond; if it has stopped, restart"
+                  + " this node",
+              true);
+    }
     recordVerdict(verdict);
     return verdict;
   }

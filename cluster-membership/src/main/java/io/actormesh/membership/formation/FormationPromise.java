@@ -1,10 +1,13 @@
 package io.actormesh.membership.formation;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * This node's promise to join one candidate if that candidate forms a new mesh. A promise expires
- * 10 seconds after it was last requested. This class is thread-safe.
+ * 10 seconds after it was last requested, unless the candidate has fallen silent. This class is
+ * thread-safe.
  */
 final class FormationPromise {
 
@@ -28,5 +31,20 @@ final class FormationPromise {
     candidate = requester;
     expiresAt = nowMillis + TTL_MILLIS;
     return true;
+  }
+
+  /**
+   * Renews the promise if its candidate is silent, and then returns that candidate. It may have
+   * formed a mesh just before a partition, and every other majority contains a node that promised.
+   *
+   * @param nodes the latest probe results, by address
+   */
+  synchronized Optional<String> renewIfSilent(Map<String, ProbeResult> nodes, long nowMillis) {
+    ProbeResult result = nodes.get(candidate);
+    if (nowMillis >= expiresAt || result == null || !result.status().isUnknown()) {
+      return Optional.empty();
+    }
+    expiresAt = nowMillis + TTL_MILLIS;
+    return Optional.of(candidate);
   }
 }

@@ -236,6 +236,21 @@ class FormationRuleTest {
   }
 
   @Test
+  void promiseLastsWhileItsCandidateIsSilent() {
+    FormationPromise promise = new FormationPromise();
+    assertThat(promise.promise(address("1"), 0)).isTrue();
+
+    for (long now = 4_000; now <= 60_000; now += 4_000) {
+      assertThat(promise.renewIfSilent(nodes("1? 2+", ""), now)).contains(address("1"));
+      assertThat(promise.promise(address("2"), now)).isFalse();
+    }
+
+    assertThat(promise.renewIfSilent(nodes("1- 2+", ""), 64_000)).isEmpty();
+    assertThat(promise.renewIfSilent(nodes("1? 2+", ""), 70_000)).isEmpty();
+    assertThat(promise.promise(address("2"), 70_000)).isTrue();
+  }
+
+  @Test
   void recognizesNodeWithNewAddressByName() {
     Map<String, ProbeResult> nodes = nodes("1+ 2? 3?", "1 2 3");
     nodes.put(address("9"), new ProbeResult(NodeStatus.UNJOINED, "n2", KnownMesh.NONE, true));
