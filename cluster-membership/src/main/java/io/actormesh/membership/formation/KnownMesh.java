@@ -49,7 +49,7 @@ public record KnownMesh(
     return new KnownMesh(changedAt, members, true, pending);
   }
 
-  /** Returns a copy in which the view's unlisted members and those that are not up are pending. */
+  /** Returns a copy that marks each member of the view as pending if it is new or not up. */
   KnownMesh withChangesOf(MembershipView view) {
     Set<String> changing = new HashSet<>(pending);
     for (Member member : view.members()) {

@@ -91,9 +91,8 @@ public record LeaseTerms(
   }
 
   /**
-   * Returns how long a new member may be silent before the usual timeouts begin, unless it becomes
-   * ready sooner. It loads its classes on the threads that receive heartbeats, which takes long if
-   * it has little CPU time.
+   * Returns the grace period of a member that is not ready yet. Class loading can block the threads
+   * that receive its heartbeats, especially under CPU starvation.
    */
   long startupTime() {
     return REMOVALS_PER_STARTUP * removalTime();

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The new members whose timeouts have yet to begin. A member and its peers apply the same rule, so
- * that an isolated member still downs itself at about the time at which they remove it. Waiting
+ * The members that are in their startup grace period. A member and its peers apply the same rule,
+ * so that an isolated member still downs itself at about the time at which they remove it. Waiting
  * costs little, because a starting member gets no calls and no partitions while others are ready.
  */
 final class Startup {

@@ -97,7 +97,7 @@ final class Suspicions {
       boolean overdue =
           link.age(now) > terms.brokenAfter(voters.size()) + extension
               || suspectedFor > terms.stableAfter() + extension;
-      // The other end begins to review the link only when this node is ready.
+      // Peers start their timeouts for this link only after this node's startup grace period.
       if (overdue && now - startingAt > terms.stableAfter()) {
         broken.add(peer.id);
       }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  */
 final class Delivery {
 
-  /** The base revision that stands for a message with the full entry. */
+  /** The sentinel base revision for sending the full entry instead of a delta. */
   static final long FULL_ENTRY = 0;
 
   /** The number of revisions that are sent before the peer must acknowledge the latest one. */
