@@ -26,12 +26,15 @@ public final class MembershipView {
   private final NodeId self;
   private final SortedMap<NodeId, Member> members;
   private final Map<NodeId, Set<NodeId>> unreachableFor;
+  private final int maxMonitors;
 
   private MembershipView(
       long version,
       NodeId self,
       SortedMap<NodeId, Member> members,
-      Map<NodeId, Set<NodeId>> unreachableFor) {
+      Map<NodeId, Set<NodeId>> unreachableFor,
+      int maxMonitors) {
+    this.maxMonitors = maxMonitors;
     this.version = version;
     this.self = self;
     this.members = Collections.unmodifiableSortedMap(members);
@@ -40,7 +43,16 @@ public final class MembershipView {
 
   /** Returns the view of a node that has not joined yet. */
   public static MembershipView empty(NodeId self) {
-    return new MembershipView(0, self, new TreeMap<>(), Map.of());
+    return empty(self, MAX_MONITORS);
+  }
+
+  /**
+   * Returns the view of a node that has not joined yet.
+   *
+   * @param maxMonitors Pekko's {@code monitored-by-nr-of-members}
+   */
+  public static MembershipView empty(NodeId self, int maxMonitors) {
+    return new MembershipView(0, self, new TreeMap<>(), Map.of(), maxMonitors);
   }
 
   /**
@@ -56,7 +68,7 @@ public final class MembershipView {
       Map<NodeId, Set<NodeId>> unreachableFor) {
     SortedMap<NodeId, Member> byId = new TreeMap<>();
     members.forEach(member -> byId.put(member.id(), member));
-    return new MembershipView(version, self, byId, Map.copyOf(unreachableFor));
+    return new MembershipView(version, self, byId, Map.copyOf(unreachableFor), MAX_MONITORS);
   }
 
   /** Returns the version of this view, which increases by one with each change. */
@@ -110,7 +122,7 @@ public final class MembershipView {
       return false;
     }
     Set<NodeId> observers = unreachableFor(member.id());
-    int monitors = Math.min(members.size() - 1, MAX_MONITORS);
+    int monitors = Math.min(members.size() - 1, maxMonitors);
     return observers.contains(self) || observers.size() * 2 > monitors;
   }
 
@@ -129,14 +141,14 @@ public final class MembershipView {
   public MembershipView with(Member member) {
     SortedMap<NodeId, Member> changed = new TreeMap<>(members);
     changed.put(member.id(), member);
-    return new MembershipView(version + 1, self, changed, unreachableFor);
+    return new MembershipView(version + 1, self, changed, unreachableFor, maxMonitors);
   }
 
   /** Returns a new view without the given member. */
   public MembershipView without(NodeId id) {
     SortedMap<NodeId, Member> changed = new TreeMap<>(members);
     changed.remove(id);
-    return new MembershipView(version + 1, self, changed, unreachableFor);
+    return new MembershipView(version + 1, self, changed, unreachableFor, maxMonitors);
   }
 
   /**
@@ -145,7 +157,8 @@ public final class MembershipView {
    * @param observers maps each unreachable node to the members that have marked it as unreachable
    */
   public MembershipView withUnreachable(Map<NodeId, Set<NodeId>> observers) {
-    return new MembershipView(version + 1, self, new TreeMap<>(members), Map.copyOf(observers));
+    return new MembershipView(
+        version + 1, self, new TreeMap<>(members), Map.copyOf(observers), maxMonitors);
   }
 
   @Override

@@ -103,8 +103,13 @@ public final class Membership {
               + ".",
           "Create the descriptor with the ID returned by Membership.nodeId(system).");
     }
+    int monitors =
+        system
+            .settings()
+            .config()
+            .getInt("pekko.cluster.failure-detector.monitored-by-nr-of-members");
     Published<MembershipView> view =
-        new Published<>(MembershipView.empty(id), MembershipView::version);
+        new Published<>(MembershipView.empty(id, monitors), MembershipView::version);
     ReplicatedRegistry registry =
         ReplicatedRegistry.start(
             system,

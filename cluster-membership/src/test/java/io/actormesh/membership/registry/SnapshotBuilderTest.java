@@ -89,6 +89,18 @@ class SnapshotBuilderTest {
     assertThat(OtherMembers.responsive(view).contains(OTHER)).isEqualTo(!unreachable);
   }
 
+  @ParameterizedTest
+  @CsvSource({"9, false", "5, true"})
+  void majorityDependsOnConfiguredNumberOfMonitors(int monitors, boolean unreachable) {
+    MembershipView view = MembershipView.empty(SELF, monitors);
+    for (int port = 1; port <= 12; port++) {
+      view = view.with(member(id(port), MemberStatus.UP, port != 2));
+    }
+    view = view.withUnreachable(Map.of(OTHER, Set.of(id(3), id(4), id(5))));
+
+    assertThat(view.isUnreachableFromSelf(view.member(OTHER).orElseThrow())).isEqualTo(unreachable);
+  }
+
   private static NodeId id(int port) {
     return new NodeId("127.0.0.1:" + port, 1);
   }
