@@ -80,6 +80,10 @@ final class Delivery {
       unacknowledgedSends = 0;
       resends = 0;
     }
+    if (revision > sentRevision) {
+      // The peer has its revision from Distributed Data, and would drop a delta with an older base.
+      sentRevision = FULL_ENTRY;
+    }
   }
 
   long sentRevision() {

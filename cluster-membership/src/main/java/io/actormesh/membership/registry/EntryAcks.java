@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,9 +22,6 @@ final class EntryAcks {
   private final Map<NodeId, Delivery> deliveries = new HashMap<>();
   private final Duration resendInterval;
   private Set<NodeId> recipients = Set.of();
-
-  /** The most recent measurement for any peer, which is the estimate for a new one. */
-  private Duration roundTrip = Duration.ZERO;
 
   /**
    * Creates a tracker with no peers.
@@ -59,7 +57,6 @@ final class EntryAcks {
     Delivery delivery = deliveries.get(peer);
     if (delivery != null) {
       delivery.onAck(revision, now);
-      roundTrip = delivery.roundTrip();
     }
   }
 
@@ -79,11 +76,17 @@ final class EntryAcks {
     Map<NodeId, Long> due = new TreeMap<>();
     for (NodeId peer : unacknowledged(revision)) {
       deliveries
-          .computeIfAbsent(peer, id -> new Delivery(resendInterval, roundTrip))
+          .computeIfAbsent(peer, id -> new Delivery(resendInterval, medianRoundTrip()))
           .sendIfDue(revision, now)
           .ifPresent(base -> due.put(peer, base));
     }
     return due;
+  }
+
+  /** Returns the estimate for a new peer, which a single slow or paused peer does not raise. */
+  private Duration medianRoundTrip() {
+    List<Duration> sorted = deliveries.values().stream().map(Delivery::roundTrip).sorted().toList();
+    return sorted.isEmpty() ? Duration.ZERO : sorted.get((sorted.size() - 1) / 2);
   }
 
   /** Returns the revisions that later deltas can be based on. */

@@ -123,6 +123,29 @@ class EntryAcksTest {
   }
 
   @Test
+  void pausedPeerDoesNotDelayResendsToNewPeer() {
+    NodeId joiner = new NodeId("127.0.0.1:4", 1);
+    acks.setMembers(Set.of(A, B), Set.of(A, B));
+    assertThat(acks.due(1, Instant.EPOCH)).containsOnlyKeys(A, B);
+    Instant resumed = Instant.EPOCH.plusSeconds(10);
+    acks.onAck(A, 1, Instant.EPOCH);
+    acks.onAck(B, 1, resumed);
+    acks.setMembers(Set.of(A, B, joiner), Set.of(A, B, joiner));
+
+    assertThat(acks.due(1, resumed)).containsOnlyKeys(joiner);
+    assertThat(acks.due(1, resumed.plusMillis(300))).containsOnlyKeys(joiner);
+  }
+
+  @Test
+  void sendsFullEntryToPeerThatHasRevisionFromAnotherSource() {
+    acks.setMembers(Set.of(A), Set.of(A));
+    assertThat(acks.due(3, Instant.EPOCH)).containsOnlyKeys(A);
+    acknowledge(A, 4);
+
+    assertThat(acks.due(5, Instant.EPOCH)).containsExactly(entry(A, Delivery.FULL_ENTRY));
+  }
+
+  @Test
   void nodeWithoutPeersConfirmsImmediately() {
     CompletableFuture<EntryConfirmation> confirmed = await(1);
     completeConfirmed();
