@@ -18,7 +18,8 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 /**
  * Updates the file of last known members whenever the membership changes. A node that is joining,
  * leaving or down is saved as pending immediately. Pekko completes its change only after every
- * member has seen that status, so the list covers the change before it takes effect.
+ * member has seen that status, so the list covers the change before it takes effect, unless the
+ * disk is slower than the gossip.
  */
 public final class KnownMeshKeeper {
 
