@@ -23,6 +23,7 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.health.HealthResult;
+import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.remote.ClusterCall;
 import io.actormesh.runtime.remote.ClusterProtocol;
@@ -569,9 +570,7 @@ class MultiClusterTest {
               1,
               null,
               "ann",
-              0,
-              Baggage.EMPTY,
-              null)
+              CallValues.NONE)
           .encode(payload);
     } finally {
       payload.release();

@@ -2,6 +2,7 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
@@ -101,11 +102,8 @@ final class CallFactory<C> {
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
     CallContext parent = settings.parentContext();
-    call.given =
-        call.given.withRequestId(
-            options.requestId() == null && parent != null
-                ? parent.requestId()
-                : options.requestId());
+    InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
+    call.given = call.given.withInherited(inherited.withRequestId(options.requestId()));
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {
       call.priority = rulePriority;

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The options of a single call. An option that is null takes its default from the client, the call
  * context or the policy.
  *
+ * <p>This record will not gain further components, because each would change its canonical
+ * constructor. New options are methods of {@link ServiceClient}, like {@link ServiceClient#forKey}.
+ *
  * @param deadline the maximum duration of the call
  * @param priority the priority class for load shedding
  * @param caller the caller name to use instead of the name of the calling service or node

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     match on. Nested calls inherit the baggage
  * @param delivery an opaque value from which nested calls derive their idempotency keys, or null
  *     unless the call handles an event or a topic message
- * @param requestId the ID of the HTTP or gRPC request that led to the call, or null. Nested calls
- *     inherit it
+ * @param inherited an opaque value that holds further values that nested calls inherit, such as the
+ *     {@link #requestId}
  */
 public record CallContext(
     String service,
@@ -39,7 +39,7 @@ public record CallContext(
     @Nullable String identity,
     Baggage baggage,
     @Nullable DeliveryContext delivery,
-    @Nullable String requestId) {
+    InheritedValues inherited) {
 
   /**
    * Creates a context.
@@ -71,7 +71,7 @@ public record CallContext(
         identity,
         baggage,
         null,
-        null);
+        InheritedValues.NONE);
   }
 
   /**
@@ -83,6 +83,25 @@ public record CallContext(
    */
   public static Optional<CallContext> current() {
     return Optional.ofNullable(AmbientContext.current());
+  }
+
+  /**
+   * Returns the ID of the HTTP or gRPC request that led to the call, or null. Nested calls inherit
+   * it.
+   */
+  public @Nullable String requestId() {
+    return inherited.requestId();
+  }
+
+  /**
+   * Returns the optional values that nested calls inherit.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public InheritedValues inherited() {
+    return inherited;
   }
 
   /**

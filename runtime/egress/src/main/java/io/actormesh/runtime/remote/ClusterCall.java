@@ -2,6 +2,7 @@ package io.actormesh.runtime.remote;
 
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Identity;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.config.TextRule;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeout the time that remained until the deadline when the call was sent
  * @param attempt the attempt number, starting at 1
- * @param client the hash of an unauthenticated ingress client, or 0
+ * @param values the optional values, of which only the client, the baggage and the inherited values
+ *     are sent
  */
 public record ClusterCall(
     OperationKey key,
@@ -35,9 +37,7 @@ public record ClusterCall(
     int attempt,
     @Nullable TraceContext trace,
     @Nullable String identity,
-    int client,
-    Baggage baggage,
-    @Nullable String requestId) {
+    CallValues values) {
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
@@ -46,7 +46,6 @@ public record ClusterCall(
     require(TextRule.LINE.accepts(caller), "the caller is not " + TextRule.LINE.expected());
     require(attempt >= 1, "the attempt number is less than 1");
     require(identity == null || Identity.isValid(identity), "the identity is invalid");
-    requestId = CallValues.loggable(requestId);
     timeout = timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     attempt = Math.min(attempt, MAX_ATTEMPT);
   }
@@ -60,9 +59,7 @@ public record ClusterCall(
         call.attempt(),
         call.trace(),
         call.identity(),
-        call.values().client(),
-        call.values().baggage(),
-        call.values().requestId());
+        call.values());
   }
 
   /** Returns the request body for the message. Does not release the payload. */
@@ -76,20 +73,18 @@ public record ClusterCall(
           .writeLong(timeout.toNanos() / 1000)
           .writeByte(priority.code())
           .writeInt(attempt)
-          .writeInt(client);
+          .writeInt(values.client());
       writeText(out, identity == null ? "" : identity);
       writeText(out, trace == null ? "" : trace.traceparent());
       writeText(out, trace == null ? "" : trace.state());
-      Map<String, String> entries = baggage.toMap();
+      Map<String, String> entries = values.baggage().toMap();
       out.writeByte(entries.size());
       entries.forEach(
           (name, value) -> {
             writeText(out, name);
             writeText(out, value);
           });
-      if (requestId != null) {
-        writeText(out, requestId);
-      }
+      writeInherited(out, values.inherited());
       out.setInt(0, out.writerIndex() - Integer.BYTES);
       out.writeBytes(payload, payload.readerIndex(), payload.readableBytes());
       return ByteBufUtil.getBytes(out);
@@ -133,12 +128,25 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          client,
-          baggage,
-          in.isReadable() ? readText(in) : null);
+          CallValues.of(client, baggage, null, null, null, readInherited(in)));
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     }
+  }
+
+  /**
+   * Writes the last fields of the header. Fields are identified by their position, so an absent
+   * value may be omitted only if no other follows it.
+   */
+  private static void writeInherited(ByteBuf out, InheritedValues inherited) {
+    if (inherited.requestId() != null) {
+      writeText(out, inherited.requestId());
+    }
+  }
+
+  private static InheritedValues readInherited(ByteBuf in) {
+    return InheritedValues.NONE.withRequestId(
+        in.isReadable() ? CallValues.loggable(readText(in)) : null);
   }
 
   private static void writeText(ByteBuf out, String text) {

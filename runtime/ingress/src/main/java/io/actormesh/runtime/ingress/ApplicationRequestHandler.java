@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
@@ -73,7 +74,7 @@ final class ApplicationRequestHandler {
                 exchange.identity,
                 baggage,
                 null,
-                exchange.head.requestId()),
+                InheritedValues.NONE.withRequestId(exchange.head.requestId())),
             priority != null,
             flow);
   }

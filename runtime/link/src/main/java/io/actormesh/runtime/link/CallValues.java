@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.replay.DeliveryTag;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param client a hash that identifies an ingress client without authentication, or 0
  * @param entityKey the entity key that the caller passed outside the message
  * @param delivery the place of the call in the delivery of an event
+ * @param inherited the values that the handler can read and that nested calls inherit
  */
 public record CallValues(
     int client,
@@ -18,11 +20,12 @@ public record CallValues(
     @Nullable String entityKey,
     @Nullable String idempotencyKey,
     @Nullable DeliveryTag delivery,
-    @Nullable String requestId) {
+    InheritedValues inherited) {
 
   private static final int MAX_REQUEST_ID = 128;
 
-  public static final CallValues NONE = new CallValues(0, Baggage.EMPTY, null, null, null, null);
+  public static final CallValues NONE =
+      new CallValues(0, Baggage.EMPTY, null, null, null, InheritedValues.NONE);
 
   /** Returns the given values, without allocating if all are absent. */
   public static CallValues of(
@@ -31,29 +34,29 @@ public record CallValues(
       @Nullable String entityKey,
       @Nullable String idempotencyKey,
       @Nullable DeliveryTag delivery,
-      @Nullable String requestId) {
+      InheritedValues inherited) {
     return client == 0
             && baggage.isEmpty()
             && entityKey == null
             && idempotencyKey == null
             && delivery == null
-            && requestId == null
+            && inherited.isEmpty()
         ? NONE
-        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, requestId);
+        : new CallValues(client, baggage, entityKey, idempotencyKey, delivery, inherited);
   }
 
   public CallValues withEntityKey(@Nullable String key) {
-    return of(client, baggage, key, idempotencyKey, delivery, requestId);
+    return of(client, baggage, key, idempotencyKey, delivery, inherited);
   }
 
   /** Returns the caller's values together with those that the call path computes. */
   public CallValues forAttempt(
       int clientHash, Baggage merged, @Nullable String key, @Nullable DeliveryTag tag) {
-    return of(clientHash, merged, entityKey, key, tag, requestId);
+    return of(clientHash, merged, entityKey, key, tag, inherited);
   }
 
-  public CallValues withRequestId(@Nullable String id) {
-    return of(client, baggage, entityKey, idempotencyKey, delivery, id);
+  public CallValues withInherited(InheritedValues values) {
+    return of(client, baggage, entityKey, idempotencyKey, delivery, values);
   }
 
   /** Returns a received request ID, or null if it could forge or flood a log line. */

@@ -103,7 +103,7 @@ public final class DeliveryScope implements DeliveryContext {
         call.identity(),
         call.baggage(),
         this,
-        call.requestId());
+        call.inherited());
   }
 
   @Override

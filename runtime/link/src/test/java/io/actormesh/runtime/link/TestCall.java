@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.call.TraceContext;
@@ -190,7 +191,7 @@ public final class TestCall extends OutboundCall {
 
   @Override
   public CallValues values() {
-    return CallValues.of(client, baggage, entityKey, null, null, null);
+    return CallValues.of(client, baggage, entityKey, null, null, InheritedValues.NONE);
   }
 
   @Override

@@ -449,7 +449,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
         inbound.identity(),
         inbound.values().baggage(),
         delivery == null ? null : DeliveryScope.within(delivery),
-        inbound.values().requestId());
+        inbound.values().inherited());
   }
 
   /**

@@ -98,9 +98,9 @@ final class ExportedOperation<C> {
             caller,
             call.trace(),
             call.identity(),
-            call.client(),
+            call.values().client(),
             null,
-            call.baggage(),
+            call.values().baggage(),
             null,
             true,
             request.report(),
@@ -117,9 +117,9 @@ final class ExportedOperation<C> {
                 call.attempt(),
                 call.trace(),
                 call.identity(),
-                call.baggage(),
+                call.values().baggage(),
                 null,
-                call.requestId()));
+                call.values().inherited()));
     try {
       return wiring.gateway().call(contract, operation, message, options).toCompletableFuture();
     } finally {

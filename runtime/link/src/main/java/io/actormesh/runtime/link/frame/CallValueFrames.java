@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link.frame;
 
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.netty.buffer.ByteBuf;
@@ -16,7 +17,7 @@ public final class CallValueFrames {
   private @Nullable String entityKey;
   private @Nullable String idempotencyKey;
   private @Nullable DeliveryTag delivery;
-  private @Nullable String requestId;
+  private InheritedValues inherited = InheritedValues.NONE;
 
   /** Writes one frame for each value that is present. */
   public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
@@ -32,9 +33,10 @@ public final class CallValueFrames {
     if (values.idempotencyKey() != null) {
       IdempotencyKeyFrame.write(writer, out, values.idempotencyKey());
     }
-    if (values.requestId() != null) {
+    String requestId = values.inherited().requestId();
+    if (requestId != null) {
       int start = writer.begin(out, FrameType.REQUEST_ID, FrameType.OPTIONAL);
-      FrameFields.writeText(out, values.requestId());
+      FrameFields.writeText(out, requestId);
       writer.end(out, start);
     }
     DeliveryFrame.write(writer, out, values.delivery());
@@ -48,7 +50,8 @@ public final class CallValueFrames {
       case FrameType.ENTITY_KEY -> entityKey = EntityKeyFrame.read(body);
       case FrameType.IDEMPOTENCY_KEY -> idempotencyKey = IdempotencyKeyFrame.read(body);
       case FrameType.DELIVERY -> delivery = DeliveryFrame.read(body);
-      case FrameType.REQUEST_ID -> requestId = CallValues.loggable(FrameFields.readText(body));
+      case FrameType.REQUEST_ID ->
+          inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
       default -> {
         return false;
       }
@@ -62,13 +65,13 @@ public final class CallValueFrames {
    */
   public CallValues take() {
     CallValues values =
-        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, requestId);
+        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited);
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;
     idempotencyKey = null;
     delivery = null;
-    requestId = null;
+    inherited = InheritedValues.NONE;
     return values;
   }
 }
