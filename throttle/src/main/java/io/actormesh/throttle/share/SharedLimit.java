@@ -1,8 +1,8 @@
 package io.actormesh.throttle.share;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,24 +35,24 @@ public final class SharedLimit {
 
   private final String name;
   private final LongSupplier limit;
-  private final LongPredicate isDefault;
+  private final BooleanSupplier isDefault;
   private final Consumer<LimitHolder> listener;
   private final Share total = new Share("", null);
   private volatile @Nullable Explanation explanation;
 
   /** Creates a limit with a constant value. */
   public SharedLimit(String name, long limit, boolean isDefault, Consumer<LimitHolder> listener) {
-    this(name, () -> limit, any -> isDefault, listener);
+    this(name, () -> limit, () -> isDefault, listener);
   }
 
   /**
    * Creates a limit whose value can change at run time.
    *
-   * @param isDefault tests whether a value is the default of the limit
+   * @param isDefault returns whether the current value is a default rather than a configured one
    * @param listener receives the largest holder from {@link #reportRejection}
    */
   public SharedLimit(
-      String name, LongSupplier limit, LongPredicate isDefault, Consumer<LimitHolder> listener) {
+      String name, LongSupplier limit, BooleanSupplier isDefault, Consumer<LimitHolder> listener) {
     this.name = name;
     this.limit = limit;
     this.isDefault = isDefault;
@@ -71,9 +71,9 @@ public final class SharedLimit {
     return total.held.get();
   }
 
-  /** Returns whether the limit has its default value. */
+  /** Returns whether the limit is a default rather than a configured value. */
   public boolean isDefault() {
-    return isDefault.test(limit());
+    return isDefault.getAsBoolean();
   }
 
   /** Acquires an amount. Returns the share with which to release it, or null if it is denied. */

@@ -120,11 +120,12 @@ public final class CallerLimits {
     this.ticker = ticker;
     long nowNanos = ticker.nowNanos();
     this.quotas = quotas;
-    int auto =
-        externalThrottle == null ? DefaultLimits.JVM.calls() : DefaultLimits.JVM.externalCalls();
     inFlight =
         new SharedLimit(
-            inFlightName, () -> throttle.get().callerInFlight(), limit -> limit == auto, holders);
+            inFlightName,
+            () -> throttle.get().callerInFlight(),
+            () -> throttle.get().auto().callerInFlight(),
+            holders);
     inFlightRefusals = new RefusalCache(Reason.IN_FLIGHT, inFlightName);
     payloads =
         new SharedLimit("memory.sent-calls", 2 * DefaultLimits.JVM.callBytes(), true, holders);

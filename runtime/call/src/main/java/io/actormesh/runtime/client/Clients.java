@@ -297,7 +297,7 @@ public final class Clients implements AutoCloseable {
         new RetryBudget(environment.node().timers().nowNanos()),
         new WaitingCalls(
             environment.routing().routes().apply(service),
-            new RelocationWait(() -> throttle.get().movingCalls()),
+            new RelocationWait(throttle),
             new ReadinessWait(throttle),
             environment.node().timers(),
             holders));

@@ -24,6 +24,11 @@ interface EndpointWaitRule {
   /** Returns the maximum number of waiting calls. */
   int maxWaitingCalls();
 
+  /** Returns whether the setting behind {@link #maxWaitingCalls} is {@code auto}. */
+  default boolean hasAutoLimit() {
+    return false;
+  }
+
   /** Updates this rule with the current state of the endpoints. Must not be called concurrently. */
   default void update(EndpointSet endpoints, long nowNanos) {}
 

@@ -6,8 +6,9 @@ import io.actormesh.runtime.client.WaitingCalls.Waiter;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import java.time.Duration;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +27,10 @@ final class RelocationWait implements EndpointWaitRule {
    */
   private static final long RESEND_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private final IntSupplier maxCalls;
+  private final Supplier<Throttle> throttle;
 
-  /**
-   * Creates the rule.
-   *
-   * @param maxCalls supplies the maximum number of waiting calls
-   */
-  RelocationWait(IntSupplier maxCalls) {
-    this.maxCalls = maxCalls;
+  RelocationWait(Supplier<Throttle> throttle) {
+    this.throttle = throttle;
   }
 
   @Override
@@ -56,7 +52,12 @@ final class RelocationWait implements EndpointWaitRule {
 
   @Override
   public int maxWaitingCalls() {
-    return maxCalls.getAsInt();
+    return throttle.get().movingCalls();
+  }
+
+  @Override
+  public boolean hasAutoLimit() {
+    return throttle.get().auto().movingCalls();
   }
 
   @Override

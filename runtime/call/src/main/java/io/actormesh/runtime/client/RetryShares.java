@@ -29,7 +29,7 @@ public final class RetryShares {
   private volatile boolean defaultBudget;
 
   RetryShares(Consumer<LimitHolder> holders) {
-    shares = new SharedLimit("retry.budget", () -> budget, any -> defaultBudget, holders);
+    shares = new SharedLimit("retry.budget", () -> budget, () -> defaultBudget, holders);
   }
 
   /** Withdraws a retry from the service's budget, unless that exceeds the share of the call. */

@@ -3,7 +3,6 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointSet;
 import io.actormesh.router.cluster.ServiceRoute;
-import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.share.LimitHolder;
 import io.actormesh.throttle.share.Share;
@@ -70,11 +69,14 @@ public final class WaitingCalls {
         new SharedLimit(
             "throttle.moving-calls",
             relocationRule::maxWaitingCalls,
-            limit -> limit == DefaultLimits.JVM.movingCalls(),
+            relocationRule::hasAutoLimit,
             holders);
     this.pending =
         new SharedLimit(
-            "throttle.caller-pending", readinessRule::maxWaitingCalls, limit -> false, holders);
+            "throttle.caller-pending",
+            readinessRule::maxWaitingCalls,
+            readinessRule::hasAutoLimit,
+            holders);
     this.route = route;
     this.relocationRule = relocationRule;
     this.readinessRule = readinessRule;

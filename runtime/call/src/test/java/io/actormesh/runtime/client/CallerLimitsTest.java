@@ -17,6 +17,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import io.actormesh.test.VirtualTime;
@@ -278,6 +279,27 @@ class CallerLimitsTest {
       assertThat(caller.nestedCall(Priority.NORMAL, SECOND)).isNotDone();
       assertThat(failure(caller.nestedCall(Priority.CRITICAL, SECOND)).code())
           .isEqualTo(FailureCode.CALLER_LIMIT);
+    }
+  }
+
+  @Test
+  void configuredLimitThatEqualsTheDefaultIsFullyUsable() {
+    int limit = DefaultLimits.JVM.calls();
+
+    assertThat(admittedCalls("errands.throttle.caller-in-flight = " + limit)).isEqualTo(limit);
+    assertThat(admittedCalls("errands.throttle.caller-in-flight = auto"))
+        .isBetween(limit * 3 / 4, limit * 9 / 10);
+  }
+
+  /** Returns the number of calls that one caller has in flight at its first rejection. */
+  private static int admittedCalls(String policies) {
+    try (TestClients caller = caller(policies)) {
+      caller.serve(call -> {});
+      int admitted = 0;
+      while (admitted <= DefaultLimits.JVM.calls() && !caller.call(SECOND).isDone()) {
+        admitted++;
+      }
+      return admitted;
     }
   }
 

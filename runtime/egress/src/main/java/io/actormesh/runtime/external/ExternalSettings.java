@@ -30,6 +30,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param deadlineConfigured whether the application has set {@code deadline}
  * @param maxAttempts the maximum number of attempts per call
  * @param maxInFlight the maximum number of concurrent calls
+ * @param autoMaxInFlight whether {@code maxInFlight} is derived from the value {@code auto}
  * @param maxReply the maximum size of a response body, in bytes
  * @param serverName the name for the {@code Host} header and for TLS, if it is configured
  * @param healthCheck the active health check: {@code none}, {@code tcp}, {@code grpc}, {@code
@@ -51,6 +52,7 @@ public record ExternalSettings(
     boolean deadlineConfigured,
     int maxAttempts,
     int maxInFlight,
+    boolean autoMaxInFlight,
     long maxReply,
     Optional<String> serverName,
     String healthCheck,
@@ -97,6 +99,7 @@ public record ExternalSettings(
     }
     boolean secure = config.getString("scheme").equals("https");
     int port = config.getInt("port");
+    boolean autoMaxInFlight = config.getString("max-in-flight").equals("auto");
     return new ExternalSettings(
         service,
         discovery(config.getString("discovery")),
@@ -109,9 +112,8 @@ public record ExternalSettings(
         config.getDuration("deadline"),
         !"reference.conf".equals(config.getValue("deadline").origin().resource()),
         config.getInt("max-attempts"),
-        config.getString("max-in-flight").equals("auto")
-            ? DefaultLimits.JVM.externalCalls()
-            : config.getInt("max-in-flight"),
+        autoMaxInFlight ? DefaultLimits.JVM.externalCalls() : config.getInt("max-in-flight"),
+        autoMaxInFlight,
         config.getBytes("max-reply"),
         nonEmpty(config, "server-name"),
         config.getString("health-check"),

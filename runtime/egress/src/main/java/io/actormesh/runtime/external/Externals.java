@@ -163,7 +163,10 @@ public final class Externals implements AutoCloseable {
         policies.ofExternal(
             name,
             new ExternalDefaults(
-                settings.deadline(), settings.maxAttempts(), settings.maxInFlight()));
+                settings.deadline(),
+                settings.maxAttempts(),
+                settings.maxInFlight(),
+                settings.autoMaxInFlight()));
     ExternalRoute route =
         environment.endpoints().addExternal(name, () -> policy.current().route(policies.groups()));
     ExternalEndpoints endpoints = new ExternalEndpoints(settings, tls, policy, route, environment);

@@ -29,7 +29,7 @@ class ExternalAccessTest {
                 .withFallback(ConfigFactory.load()));
     AccessPolicy access =
         policies
-            .ofExternal("billing", new ExternalDefaults(Duration.ofSeconds(5), 2, 256))
+            .ofExternal("billing", new ExternalDefaults(Duration.ofSeconds(5), 2, 256, false))
             .current()
             .access();
     return prod.of("billing", "GET").externalRefusal(access, caller, null) == null;

@@ -37,7 +37,7 @@ final class ConnectionShares {
         new SharedLimit(
             "link.credit.bytes", window.bytes(), window.bytes() > SMALL_WINDOW_BYTES, holders);
     int maxStreams = context.settings().streams().maxStreams();
-    boolean isDefault = maxStreams == DefaultLimits.JVM.calls();
+    boolean isDefault = context.settings().streams().autoMaxStreams();
     sentStreams = new SharedLimit("link.stream.max-open", maxStreams, isDefault, holders);
     receivedStreams = new SharedLimit("link.stream.max-open", maxStreams, isDefault, holders);
     lastExceeded = calls;

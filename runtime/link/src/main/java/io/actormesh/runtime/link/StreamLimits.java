@@ -15,9 +15,14 @@ import java.time.Duration;
  *     with {@link StreamFault#UNREAD}; from 1 ms to one day; defaults to 10 s
  * @param maxStreams the maximum number of open streams per connection and direction, from 1 to
  *     1,048,575; defaults to 1024
+ * @param autoMaxStreams whether {@code maxStreams} is derived from the value {@code auto}
  */
 public record StreamLimits(
-    int windowElements, int windowBytes, Duration subscribeTimeout, int maxStreams) {
+    int windowElements,
+    int windowBytes,
+    Duration subscribeTimeout,
+    int maxStreams,
+    boolean autoMaxStreams) {
 
   private static final int KIB = 1024;
 
@@ -30,6 +35,12 @@ public record StreamLimits(
     check("windowBytes", windowBytes, KIB, 1024 * KIB * KIB);
     check("subscribeTimeout", subscribeTimeout.toMillis(), 1, Duration.ofDays(1).toMillis());
     check("maxStreams", maxStreams, 1, OutboundTable.MAX_CALLS - 1);
+  }
+
+  /** Creates limits with a configured {@code maxStreams}. */
+  public StreamLimits(
+      int windowElements, int windowBytes, Duration subscribeTimeout, int maxStreams) {
+    this(windowElements, windowBytes, subscribeTimeout, maxStreams, false);
   }
 
   private static void check(String name, long value, long min, long max) {

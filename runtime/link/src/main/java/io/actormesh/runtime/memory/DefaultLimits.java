@@ -5,9 +5,6 @@ package io.actormesh.runtime.memory;
  * load, so they grow with the memory budgets. Each includes the reserve of a {@code SharedLimit},
  * which leaves a sole holder about 80% of it.
  *
- * <p>A policy holds only the resulting number. The defaults are therefore odd numbers of calls or
- * KiB, which distinguishes them from the round numbers that users configure.
- *
  * @param calls the limit on the calls to one service, from one node or in one instance
  * @param callBytes the limit on the encoded requests in a queue or on a connection
  * @param externalCalls the limit on the calls to one external service, which each need a connection
@@ -20,7 +17,7 @@ public record DefaultLimits(int calls, long callBytes, int externalCalls) {
   /** The default of {@code throttle.instance-streams}, of which a sole holder gets 10,000. */
   public static final int INSTANCE_STREAMS = 13_000;
 
-  /** The value with which ingress settings represent {@code auto} until the port is opened. */
+  /** The value with which settings represent {@code auto} until the limit is derived. */
   public static final int AUTO = 0;
 
   private static final int KIB = 1024;
@@ -41,14 +38,14 @@ public record DefaultLimits(int calls, long callBytes, int externalCalls) {
     long calls = Math.max(MIN_CALLS, Math.min(MAX_CALLS, jvm.requestBodies() / BYTES_PER_CALL));
     long bytes = Math.max(MIN_BYTES, Math.min(MAX_BYTES, jvm.hostedCalls() / 2));
     return new DefaultLimits(
-        (int) calls | 1,
-        ((bytes / KIB) | 1) * KIB,
-        (int) Math.max(MIN_EXTERNAL_CALLS, Math.min(calls / 2, jvm.descriptors() / 4)) | 1);
+        (int) calls,
+        bytes / KIB * KIB,
+        (int) Math.max(MIN_EXTERNAL_CALLS, Math.min(calls / 2, jvm.descriptors() / 4)));
   }
 
   /** Returns the limit on calls that wait for a move, which leaves room for the other keys. */
   public int movingCalls() {
-    return Math.max(calls / 2, MIN_MOVING_CALLS) | 1;
+    return Math.max(calls / 2, MIN_MOVING_CALLS);
   }
 
   /** Returns the call credit of a connection, which carries the calls to several services. */

@@ -148,18 +148,23 @@ final class NodeConfig {
                 link.writeBufferLow(),
                 link.writeBufferHigh(),
                 link.maxUnsentReplies()))
-        .withStreams(
-            new StreamLimits(
-                link.stream().windowElements(),
-                link.stream().windowBytes(),
-                link.stream().subscribeTimeout(),
-                link.stream().maxOpen()))
+        .withStreams(streamLimits(link.stream()))
         .withTls(
             tls.map(
                     clusterTls ->
                         LinkTls.reloading(
                             clusterTls.credentials(), clusterTls::trust, clusterTls::identify))
                 .orElse(null));
+  }
+
+  private static StreamLimits streamLimits(NodeSettings.LinkStream stream) {
+    boolean auto = stream.maxOpen() == DefaultLimits.AUTO;
+    return new StreamLimits(
+        stream.windowElements(),
+        stream.windowBytes(),
+        stream.subscribeTimeout(),
+        auto ? DefaultLimits.JVM.calls() : stream.maxOpen(),
+        auto);
   }
 
   /** Returns how long a stream waits for a subscriber. */

@@ -263,7 +263,8 @@ public record NodeSettings(
    * @param windowElements the maximum number of elements per stream that are in flight or buffered
    * @param windowBytes the maximum total size of these elements, in bytes
    * @param subscribeTimeout how long a stream may wait for a subscriber before it is canceled
-   * @param maxOpen the maximum number of concurrent streams per connection and direction
+   * @param maxOpen the maximum number of concurrent streams per connection and direction, or 0 for
+   *     {@code auto}
    */
   public record LinkStream(
       int windowElements, int windowBytes, Duration subscribeTimeout, int maxOpen) {}

@@ -229,7 +229,7 @@ final class NodeSettingsReader {
             link.integer("stream.window-elements", 1, 65_536),
             (int) link.bytes("stream.window-bytes", 1 * KIB, 1024 * MIB),
             link.duration("stream.subscribe-timeout", millis(10), seconds(3600)),
-            link.integerOrAuto("stream.max-open", 1_000_000, DefaultLimits.JVM.calls())));
+            link.integerOrAuto("stream.max-open", 1_000_000, DefaultLimits.AUTO)));
   }
 
   private static Set<String> baggage(StrictConfig ingress) {

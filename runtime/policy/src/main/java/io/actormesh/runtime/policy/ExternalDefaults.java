@@ -16,7 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
-public record ExternalDefaults(Duration deadline, int maxAttempts, int maxInFlight) {
+public record ExternalDefaults(
+    Duration deadline, int maxAttempts, int maxInFlight, boolean autoMaxInFlight) {
 
   /**
    * The keys that an external service does not inherit from {@code services.default}. Rules there
@@ -39,7 +40,7 @@ public record ExternalDefaults(Duration deadline, int maxAttempts, int maxInFlig
         Map.of(
             PolicyKeys.DEADLINE, deadline,
             PolicyKeys.MAX_ATTEMPTS, maxAttempts,
-            ThrottleKeys.CALLER_IN_FLIGHT, maxInFlight,
+            ThrottleKeys.CALLER_IN_FLIGHT, new LimitValue(maxInFlight, autoMaxInFlight),
             // Every admitted call must be able to wait for the first lookup.
             ThrottleKeys.CALLER_PENDING, maxInFlight);
     Config fixed =

@@ -7,7 +7,6 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.StrictConfig;
 import io.actormesh.runtime.config.UnitFormat;
-import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.policy.EffectivePolicy.Level;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -30,8 +29,8 @@ final class PolicyCheck {
     if (setsEither(own, PolicyKeys.MAX_PAYLOAD, ThrottleKeys.QUEUE_BYTES)
         && section.isValid(PolicyKeys.MAX_PAYLOAD.path(), ThrottleKeys.QUEUE_BYTES.path())
         // The default differs between nodes, and an empty queue accepts a call of any size.
-        && merged.get(ThrottleKeys.QUEUE_BYTES) != DefaultLimits.JVM.callBytes()
-        && merged.get(ThrottleKeys.QUEUE_BYTES) < merged.get(PolicyKeys.MAX_PAYLOAD)) {
+        && !merged.get(ThrottleKeys.QUEUE_BYTES).auto()
+        && merged.get(ThrottleKeys.QUEUE_BYTES).amount() < merged.get(PolicyKeys.MAX_PAYLOAD)) {
       section.rejectEither(
           pathOfFirstSet(own, ThrottleKeys.QUEUE_BYTES, PolicyKeys.MAX_PAYLOAD),
           PolicyKeys.MAX_PAYLOAD.path(),
@@ -87,6 +86,10 @@ final class PolicyCheck {
   static void check(ServicePolicy policy, Groups groups, Findings findings) {
     Map<String, Object> settings = settings(PolicyKeys.SERVICE, policy);
     settings.putAll(settings(PolicyKeys.OPERATION, policy.defaults()));
+    if (policy.throttle().auto().queueBytes()) {
+      // The rendered number would be compared with max-payload like a configured one.
+      settings.put(ThrottleKeys.QUEUE_BYTES.path(), "auto");
+    }
     StrictConfig section = section(policy.service(), settings, findings);
     SettingsLayer layer = SettingsLayer.read(section, ServiceLayers.KEYS, Level.DEFAULT);
     checkConflicts(section, layer, layer);

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.policy;
 
 import io.actormesh.runtime.config.UnitFormat;
+import io.actormesh.runtime.memory.DefaultLimits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -31,12 +32,13 @@ final class PolicyKeyTypes {
   }
 
   /** Creates a setting for a number of calls, whose value {@code auto} depends on the node. */
-  static <P> PolicyKey<P, Integer> calls(String path, Function<P, Integer> getter, int auto) {
+  static <P> PolicyKey<P, LimitValue> calls(String path, Function<P, LimitValue> getter, int auto) {
     return new PolicyKey<>(
         path,
-        (section, key) -> section.integerOrAuto(key, MAX_CALLS, auto),
+        (section, key) ->
+            LimitValue.of(section.integerOrAuto(key, MAX_CALLS, DefaultLimits.AUTO), auto),
         getter,
-        number -> number);
+        LimitValue::count);
   }
 
   static <P> PolicyKey<P, Long> size(String path, Function<P, Long> getter, long max) {

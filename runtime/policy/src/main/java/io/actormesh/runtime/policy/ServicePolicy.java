@@ -7,6 +7,7 @@ import io.actormesh.router.resilience.BudgetSettings;
 import io.actormesh.router.resilience.EjectionSettings;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.router.traffic.MirrorRule;
+import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
 import java.time.Duration;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The effective policy of a service. Immutable; a change publishes a new instance.
@@ -160,6 +162,7 @@ public record ServicePolicy(
    * @param limits the limits on matching calls, enforced on each calling or serving node
    * @param weights the callers' relative shares of an overloaded instance
    * @param algorithm the algorithm that adapts an instance's concurrency limit to its load
+   * @param auto an opaque value that records which limits are set to {@code auto}
    */
   public record Throttle(
       int callerInFlight,
@@ -178,11 +181,78 @@ public record ServicePolicy(
       List<QuotaRule> quotas,
       List<CallLimit> limits,
       CallerWeights weights,
-      LimitAlgorithm algorithm) {
+      LimitAlgorithm algorithm,
+      AutoLimits auto) {
 
+    /**
+     * Creates the limits.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
     public Throttle {
       quotas = List.copyOf(quotas);
       limits = List.copyOf(limits);
+    }
+
+    /**
+     * Creates the limits from numbers. A number that equals this node's default stands for {@code
+     * auto}, so that a modified copy of a policy keeps the behavior of its other limits.
+     */
+    public Throttle(
+        int callerInFlight,
+        int instanceInFlight,
+        int queue,
+        long queueBytes,
+        int instanceStreams,
+        int movingCalls,
+        int callerPending,
+        Duration failFastAfter,
+        boolean shadow,
+        int rate,
+        int burst,
+        long byteRate,
+        boolean newestFirst,
+        List<QuotaRule> quotas,
+        List<CallLimit> limits,
+        CallerWeights weights,
+        LimitAlgorithm algorithm) {
+      this(
+          callerInFlight,
+          instanceInFlight,
+          queue,
+          queueBytes,
+          instanceStreams,
+          movingCalls,
+          callerPending,
+          failFastAfter,
+          shadow,
+          rate,
+          burst,
+          byteRate,
+          newestFirst,
+          quotas,
+          limits,
+          weights,
+          algorithm,
+          new AutoLimits(
+              callerInFlight == DefaultLimits.JVM.calls(),
+              instanceInFlight == DefaultLimits.JVM.calls(),
+              queue == DefaultLimits.JVM.calls(),
+              queueBytes == DefaultLimits.JVM.callBytes(),
+              instanceStreams == DefaultLimits.INSTANCE_STREAMS,
+              movingCalls == DefaultLimits.JVM.movingCalls()));
+    }
+
+    /**
+     * Returns the limits that are set to {@code auto}.
+     *
+     * @hidden
+     */
+    @ApiStatus.Internal
+    @Override
+    public AutoLimits auto() {
+      return auto;
     }
   }
 

@@ -20,32 +20,42 @@ import java.util.List;
  */
 final class ThrottleKeys {
 
-  static final PolicyKey<ServicePolicy, Integer> CALLER_IN_FLIGHT =
+  static final PolicyKey<ServicePolicy, LimitValue> CALLER_IN_FLIGHT =
       PolicyKeyTypes.calls(
           "throttle.caller-in-flight",
-          p -> p.throttle().callerInFlight(),
+          p -> new LimitValue(p.throttle().callerInFlight(), p.throttle().auto().callerInFlight()),
           DefaultLimits.JVM.calls());
-  static final PolicyKey<ServicePolicy, Integer> INSTANCE_IN_FLIGHT =
+  static final PolicyKey<ServicePolicy, LimitValue> INSTANCE_IN_FLIGHT =
       PolicyKeyTypes.calls(
           "throttle.instance-in-flight",
-          p -> p.throttle().instanceInFlight(),
+          p ->
+              new LimitValue(
+                  p.throttle().instanceInFlight(), p.throttle().auto().instanceInFlight()),
           DefaultLimits.JVM.calls());
-  static final PolicyKey<ServicePolicy, Integer> QUEUE =
-      PolicyKeyTypes.calls("throttle.queue", p -> p.throttle().queue(), DefaultLimits.JVM.calls());
-  static final PolicyKey<ServicePolicy, Long> QUEUE_BYTES =
+  static final PolicyKey<ServicePolicy, LimitValue> QUEUE =
+      PolicyKeyTypes.calls(
+          "throttle.queue",
+          p -> new LimitValue(p.throttle().queue(), p.throttle().auto().queue()),
+          DefaultLimits.JVM.calls());
+  static final PolicyKey<ServicePolicy, LimitValue> QUEUE_BYTES =
       new PolicyKey<>(
           "throttle.queue-bytes",
           (section, key) ->
-              section.bytesOrAuto(
-                  key, PolicyKeyTypes.KIB, 4096 * MIB, DefaultLimits.JVM.callBytes()),
-          p -> p.throttle().queueBytes(),
-          UnitFormat::formatBytes);
-  static final PolicyKey<ServicePolicy, Integer> INSTANCE_STREAMS =
-      number("throttle.instance-streams", p -> p.throttle().instanceStreams(), MAX_CALLS);
-  static final PolicyKey<ServicePolicy, Integer> MOVING_CALLS =
+              LimitValue.of(
+                  section.bytesOrAuto(key, PolicyKeyTypes.KIB, 4096 * MIB, DefaultLimits.AUTO),
+                  DefaultLimits.JVM.callBytes()),
+          p -> new LimitValue(p.throttle().queueBytes(), p.throttle().auto().queueBytes()),
+          value -> UnitFormat.formatBytes(value.amount()));
+  static final PolicyKey<ServicePolicy, LimitValue> INSTANCE_STREAMS =
+      PolicyKeyTypes.calls(
+          "throttle.instance-streams",
+          p ->
+              new LimitValue(p.throttle().instanceStreams(), p.throttle().auto().instanceStreams()),
+          DefaultLimits.INSTANCE_STREAMS);
+  static final PolicyKey<ServicePolicy, LimitValue> MOVING_CALLS =
       PolicyKeyTypes.calls(
           "throttle.moving-calls",
-          p -> p.throttle().movingCalls(),
+          p -> new LimitValue(p.throttle().movingCalls(), p.throttle().auto().movingCalls()),
           DefaultLimits.JVM.movingCalls());
 
   static final PolicyKey<ServicePolicy, Integer> CALLER_PENDING =
@@ -107,12 +117,12 @@ final class ThrottleKeys {
 
   static Throttle of(SettingsLayer layer) {
     return new Throttle(
-        layer.get(CALLER_IN_FLIGHT),
-        layer.get(INSTANCE_IN_FLIGHT),
-        layer.get(QUEUE),
-        layer.get(QUEUE_BYTES),
-        layer.get(INSTANCE_STREAMS),
-        layer.get(MOVING_CALLS),
+        layer.get(CALLER_IN_FLIGHT).count(),
+        layer.get(INSTANCE_IN_FLIGHT).count(),
+        layer.get(QUEUE).count(),
+        layer.get(QUEUE_BYTES).amount(),
+        layer.get(INSTANCE_STREAMS).count(),
+        layer.get(MOVING_CALLS).count(),
         layer.get(CALLER_PENDING),
         layer.get(FAIL_FAST_AFTER),
         layer.get(SHADOW),
@@ -123,6 +133,13 @@ final class ThrottleKeys {
         layer.get(QUOTAS),
         layer.get(LIMITS),
         layer.get(WEIGHTS),
-        layer.get(ALGORITHM));
+        layer.get(ALGORITHM),
+        new AutoLimits(
+            layer.get(CALLER_IN_FLIGHT).auto(),
+            layer.get(INSTANCE_IN_FLIGHT).auto(),
+            layer.get(QUEUE).auto(),
+            layer.get(QUEUE_BYTES).auto(),
+            layer.get(INSTANCE_STREAMS).auto(),
+            layer.get(MOVING_CALLS).auto()));
   }
 }

@@ -76,6 +76,40 @@ class ConfiguredPoliciesTest {
   }
 
   @Test
+  void limitIsAutoOnlyIfItsSettingIsAuto() {
+    DefaultLimits defaults = DefaultLimits.JVM;
+    ConfiguredPolicies policies =
+        load(
+            """
+            greeter.throttle {
+              caller-in-flight = %1$s, instance-in-flight = %1$s, queue = %1$s
+              queue-bytes = %2$s, instance-streams = %3$s, moving-calls = %4$s
+            }
+            """
+                .formatted(
+                    defaults.calls(),
+                    defaults.callBytes(),
+                    DefaultLimits.INSTANCE_STREAMS,
+                    defaults.movingCalls()));
+
+    assertThat(policies.of("greeter").current().throttle().auto())
+        .isEqualTo(new AutoLimits(false, false, false, false, false, false));
+    assertThat(policies.of("other").current().throttle().auto())
+        .isEqualTo(new AutoLimits(true, true, true, true, true, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void externalServiceKeepsWhetherItsLimitIsAuto(boolean auto) {
+    var defaults =
+        new ExternalDefaults(Duration.ofSeconds(1), 2, DefaultLimits.JVM.externalCalls(), auto);
+
+    ServicePolicy policy = load("").ofExternal("billing", defaults).current();
+
+    assertThat(policy.throttle().auto().callerInFlight()).isEqualTo(auto);
+  }
+
+  @Test
   void operationOverridesServiceAndServiceOverridesDefault() {
     ConfiguredPolicies policies =
         load(

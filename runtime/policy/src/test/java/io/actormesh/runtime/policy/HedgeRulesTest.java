@@ -123,7 +123,7 @@ class HedgeRulesTest {
   void externalServiceDoesNotInheritTheDefault() {
     assertThat(overlay("default", "hedge-after = p95").errors()).isEmpty();
     PublishedPolicy external =
-        policies.ofExternal("billing", new ExternalDefaults(Duration.ofSeconds(1), 2, 10));
+        policies.ofExternal("billing", new ExternalDefaults(Duration.ofSeconds(1), 2, 10, false));
 
     assertThat(external.current().defaults().hedgePercentile()).isZero();
   }

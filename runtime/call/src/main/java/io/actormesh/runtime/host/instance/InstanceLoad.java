@@ -2,7 +2,7 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.LoadReport;
-import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
@@ -23,13 +23,14 @@ final class InstanceLoad {
 
   InstanceLoad(ServiceContext service) {
     this.service = service;
-    DefaultLimits defaults = DefaultLimits.JVM;
-    queue = service.newLimit(RefusalMessages.QUEUE, Throttle::queue, defaults.calls());
+    queue = service.newLimit(RefusalMessages.QUEUE, Throttle::queue, AutoLimits::queue);
     queueBytes =
-        service.newLimit(RefusalMessages.QUEUE_BYTES, Throttle::queueBytes, defaults.callBytes());
+        service.newLimit(RefusalMessages.QUEUE_BYTES, Throttle::queueBytes, AutoLimits::queueBytes);
     permits =
         service.newLimit(
-            "throttle.instance-in-flight", Throttle::instanceInFlight, defaults.calls());
+            "throttle.instance-in-flight",
+            Throttle::instanceInFlight,
+            AutoLimits::instanceInFlight);
     this.utilization = new UtilizationMeter(nowNanos());
   }
 

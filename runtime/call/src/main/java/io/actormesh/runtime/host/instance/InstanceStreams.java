@@ -5,7 +5,7 @@ import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
-import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamRunner;
@@ -39,7 +39,7 @@ public final class InstanceStreams {
         service.newLimit(
             RefusalMessages.STREAMS,
             ServicePolicy.Throttle::instanceStreams,
-            DefaultLimits.INSTANCE_STREAMS);
+            AutoLimits::instanceStreams);
   }
 
   SharedLimit limit() {

@@ -2,11 +2,13 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.policy.AutoLimits;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.telemetry.PersistenceStats;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -132,11 +134,11 @@ public final class ServiceContext {
 
   /** Creates a limit that follows a {@code throttle} setting of this service. */
   public SharedLimit newLimit(
-      String setting, ToLongFunction<ServicePolicy.Throttle> value, long defaultValue) {
+      String setting, ToLongFunction<ServicePolicy.Throttle> value, Predicate<AutoLimits> isAuto) {
     return new SharedLimit(
         setting,
         () -> value.applyAsLong(policy().throttle()),
-        limit -> limit == defaultValue,
+        () -> isAuto.test(policy().throttle().auto()),
         host.observer()::onLimitHeld);
   }
 
