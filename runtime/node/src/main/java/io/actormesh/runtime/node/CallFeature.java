@@ -1,6 +1,10 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.cluster.Membership;
+import io.actormesh.router.cluster.CallerEvidence;
+import io.actormesh.router.cluster.EndpointDirectory;
+import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.evidence.EvidenceExchange;
 import io.actormesh.runtime.client.quota.QuotaExchange;
 import io.actormesh.runtime.codec.Codecs;
@@ -16,9 +20,13 @@ import io.actormesh.runtime.contract.PekkoForms;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.external.ExternalSettings;
+import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
+import io.actormesh.runtime.telemetry.LimitHolders;
 import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.time.Timers;
+import io.actormesh.throttle.quota.QuotaNode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -27,12 +35,25 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The contracts, and the calls to services inside and outside the mesh. */
-final class CallFeature implements Feature {
+record CallFeature(
+    NodePlan plan,
+    ActorSystem<Void> system,
+    Timers timers,
+    Membership membership,
+    EndpointDirectory endpoints,
+    EjectedEndpoints outliers,
+    CallerEvidence evidence,
+    QuotaNode quotas,
+    Clients clients,
+    Externals externals,
+    NodeRemoteClusters remoteClusters,
+    LimitHolders limitHolders)
+    implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     ConfiguredPolicies policies = plan.policies();
     for (ServiceContract<?> contract : plan.contracts().values()) {
       selfCheck(contract, policies, findings);
@@ -51,36 +72,29 @@ final class CallFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
+  public void install(FeatureHooks hooks) {
     PekkoForms.register(
-        (ExtendedActorSystem) node.system().classicSystem(),
+        (ExtendedActorSystem) system.classicSystem(),
         Stream.concat(
-            node.plan().contracts().values().stream()
+            plan.contracts().values().stream()
                 .flatMap(contract -> contract.operations().stream())
                 .flatMap(operation -> operation.shapes().stream()),
-            node.plan().state().types().stream().map(StoredType::shape)));
-    node.externals().start();
-    Supplier<RegistrySnapshot> registry = node.registry()::snapshot;
-    Runnable onMembersChanged =
-        QuotaExchange.start(node.system(), registry, node.quotas(), node.timers());
-    var unused = node.registry().subscribe(snapshot -> onMembersChanged.run());
-    node.outliers()
-        .onChange(
-            EvidenceExchange.start(
-                node.system(),
-                registry,
-                node.evidence(),
-                node.membership().lease()::isStarved,
-                node.timers()));
-    hooks.warnings("limits", node.metrics().limitHolders()::warnings);
-    hooks.warnings("external", node.externals()::warnings);
-    hooks.warnings("remote-clusters", node.remoteClusters()::warnings);
-    hooks.metric(MetricSource.OUTLIERS, () -> node.outliers().stats(node.endpoints()));
-    hooks.metric(MetricSource.MIRRORS, node.clients()::mirrorCounts);
-    hooks.metric(MetricSource.HEDGES, node.clients().hedging()::stats);
-    hooks.metric(MetricSource.QUOTAS, node.clients()::quotaStats);
-    hooks.metric(MetricSource.CALLERS, node.clients()::callerStats);
-    hooks.metric(MetricSource.EXTERNAL_SERVICES, node.clients()::externalStats);
+            plan.state().types().stream().map(StoredType::shape)));
+    externals.start();
+    Supplier<RegistrySnapshot> registry = membership.registry()::snapshot;
+    Runnable onMembersChanged = QuotaExchange.start(system, registry, quotas, timers);
+    var unused = membership.registry().subscribe(snapshot -> onMembersChanged.run());
+    outliers.onChange(
+        EvidenceExchange.start(system, registry, evidence, membership.lease()::isStarved, timers));
+    hooks.warnings("limits", limitHolders::warnings);
+    hooks.warnings("external", externals::warnings);
+    hooks.warnings("remote-clusters", remoteClusters::warnings);
+    hooks.metric(MetricSource.OUTLIERS, () -> outliers.stats(endpoints));
+    hooks.metric(MetricSource.MIRRORS, clients::mirrorCounts);
+    hooks.metric(MetricSource.HEDGES, clients.hedging()::stats);
+    hooks.metric(MetricSource.QUOTAS, clients::quotaStats);
+    hooks.metric(MetricSource.CALLERS, clients::callerStats);
+    hooks.metric(MetricSource.EXTERNAL_SERVICES, clients::externalStats);
   }
 
   private static Map<String, Duration> deadlines(

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.Registry;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.admin.ConsumerMetrics;
 import io.actormesh.runtime.events.admin.ConsumerServer;
@@ -13,12 +15,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The event consumers that the application declares. */
-final class ConsumerFeature implements Feature {
+record ConsumerFeature(
+    NodePlan plan,
+    DurableNode durable,
+    NodeConsumers consumers,
+    NodeClients nodeClients,
+    ActorSystem<Void> system,
+    Registry registry)
+    implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     Set<String> names = new HashSet<>();
     for (DeclaredConsumer consumer : plan.consumers()) {
       String service = consumer.settings().service();
@@ -42,13 +51,12 @@ final class ConsumerFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    NodeConsumers consumers = node.durable().consumers;
+  public void install(FeatureHooks hooks) {
     hooks.started.add(
         "event consumers", StopPhase.CALLER, consumers, all -> all.stopAll(Duration.ZERO));
-    for (DeclaredConsumer each : node.plan().consumers()) {
-      if (node.durable().node.service(each.settings().service()).isPresent()) {
-        EventProcessor processor = each.processor().apply(node.nodeClients());
+    for (DeclaredConsumer each : plan.consumers()) {
+      if (durable.service(each.settings().service()).isPresent()) {
+        EventProcessor processor = each.processor().apply(nodeClients);
         var unused = consumers.add(each.settings(), List.of(each.type()), processor);
       }
     }
@@ -56,15 +64,15 @@ final class ConsumerFeature implements Feature {
     // A hanging handler must not use up the time of the later steps of the drain.
     hooks.onLeave(
         time -> consumers.stopAll(time.dividedBy(2)), () -> consumers.stopAll(Duration.ZERO));
-    if (node.plan().state().store().isPresent()) {
-      ConsumerServer.start(node.system(), consumers);
+    if (plan.state().store().isPresent()) {
+      ConsumerServer.start(system, consumers);
       var metrics =
           new ConsumerMetrics(
               consumers,
               consumers::anyKnown,
-              node.registry()::snapshot,
+              registry::snapshot,
               NodeSystem.clock(),
-              node.durable().node.timers());
+              durable.timers());
       hooks.metric(MetricSource.CONSUMER_BACKLOGS, metrics::backlogs);
       hooks.metric(MetricSource.CONSUMER_DELIVERIES, metrics::deliveries);
       metrics.schedule();

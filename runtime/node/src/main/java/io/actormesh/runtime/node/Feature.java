@@ -3,25 +3,80 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.config.Findings;
 import java.util.List;
 
-/** A capability that takes part in the validation, startup, reporting and shutdown of a node. */
+/**
+ * A capability that takes part in the validation, startup, reporting and shutdown of a node. Each
+ * feature is a record of the components that it uses.
+ */
 interface Feature {
 
-  /** Returns all features. Within a phase, they start and drain in this order. */
-  static List<Feature> all() {
-    return List.of(
-        new MeshFeature(),
-        new CallFeature(),
-        new KeyedFeature(),
-        new ConsumerFeature(),
-        new ViewFeature(),
-        new TopicFeature(),
-        new HostingFeature(),
-        new IngressFeature());
+  /**
+   * Adds a finding for each invalid declaration or setting. Runs before the components exist, so it
+   * calls a static method of each feature that has checks.
+   */
+  static void validateAll(NodePlan plan, Findings findings) {
+    MeshFeature.validate(plan, findings);
+    CallFeature.validate(plan, findings);
+    KeyedFeature.validate(plan, findings);
+    ConsumerFeature.validate(plan, findings);
+    ViewFeature.validate(plan, findings);
+    HostingFeature.validate(plan, findings);
+    IngressFeature.validate(plan, findings);
   }
 
-  /** Adds a finding for each invalid declaration or setting. Runs before anything has started. */
-  default void validate(NodePlan plan, Findings findings) {}
+  /** Returns all features. Within a phase, they start and drain in this order. */
+  static List<Feature> all(NodeParts node) {
+    return List.of(
+        new MeshFeature(
+            node.settings(),
+            node.membership(),
+            node.endpoints(),
+            node.links(),
+            node.authorization(),
+            node.controller(),
+            node.vitals(),
+            node.deploymentWarnings(),
+            node.tls(),
+            node.transport()),
+        new CallFeature(
+            node.plan(),
+            node.system(),
+            node.timers(),
+            node.membership(),
+            node.endpoints(),
+            node.outliers(),
+            node.evidence(),
+            node.quotas(),
+            node.clients(),
+            node.externals(),
+            node.remoteClusters(),
+            node.metrics().limitHolders()),
+        new KeyedFeature(node.durable().persistence, node.durable().keyed),
+        new ConsumerFeature(
+            node.plan(),
+            node.durable().node,
+            node.durable().consumers,
+            node.nodeClients(),
+            node.system(),
+            node.registry()),
+        new ViewFeature(node.plan(), node.durable().views, node.durable().persistence),
+        new TopicFeature(
+            node.plan(),
+            node.durable(),
+            node.clients(),
+            node.registry(),
+            node.timers(),
+            node.state()),
+        new HostingFeature(
+            node.plan(),
+            node.id(),
+            node.host(),
+            node.hosting(),
+            node.health(),
+            node.singletons(),
+            node.directory()),
+        new IngressFeature(node.settings().ingress(), node.ports(), () -> IngressStart.open(node)));
+  }
 
   /** Registers the feature's startup steps, reports and stop actions, before the node joins. */
-  void install(NodeParts node, FeatureHooks hooks);
+  void install(FeatureHooks hooks);
 }

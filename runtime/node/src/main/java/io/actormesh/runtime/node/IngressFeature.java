@@ -8,12 +8,14 @@ import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.MetricSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The HTTP ingress. Its classes are loaded only if the node has an HTTP port. */
-final class IngressFeature implements Feature {
+record IngressFeature(
+    NodeSettings.Ingress settings, OpenPorts ports, Supplier<CompletionStage<IngressPort>> openPort)
+    implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     NodeSettings.Ingress ingress = plan.settings().ingress();
     boolean hasRoutes = !plan.httpRoutes().isEmpty();
     if (ingress.port().isPresent()) {
@@ -30,20 +32,21 @@ final class IngressFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    if (node.settings().ingress().port().isPresent()) {
+  public void install(FeatureHooks hooks) {
+    if (settings.port().isPresent()) {
       hooks.onStart(
-          Phase.OPENING, "open the HTTP port", () -> NodeStart.withBindTimeout(open(node, hooks)));
+          Phase.OPENING, "open the HTTP port", () -> NodeStart.withBindTimeout(open(hooks)));
       hooks.warnings(
-          "front-door", () -> node.ports().ingress().map(IngressPort::warnings).orElse(List.of()));
+          "front-door", () -> ports.ingress().map(IngressPort::warnings).orElse(List.of()));
     }
   }
 
-  private static CompletionStage<Void> open(NodeParts node, FeatureHooks hooks) {
-    return IngressStart.open(node)
+  private CompletionStage<Void> open(FeatureHooks hooks) {
+    return openPort
+        .get()
         .thenAccept(
             ingress -> {
-              node.ports().setIngress(ingress);
+              ports.setIngress(ingress);
               hooks.metric(MetricSource.INGRESS_LIMITS, ingress::hardLimitUsage);
             });
   }

@@ -4,14 +4,14 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
+import io.actormesh.runtime.durable.partition.KeyedServices;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.telemetry.MetricSource;
 
 /** The keyed services and their database. */
-final class KeyedFeature implements Feature {
+record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     plan.state().checkRoundTrips(findings);
     for (Hosting<?> hosting : plan.declared()) {
       KeyFindings.checkKeyed(hosting, findings);
@@ -21,13 +21,12 @@ final class KeyedFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    NodePersistence persistence = node.durable().persistence;
+  public void install(FeatureHooks hooks) {
     hooks.started.add(
         "reminder store", StopPhase.DEFAULT, persistence.reminders(), NodeReminders::whenClosed);
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
     hooks.metric(MetricSource.STATE, persistence.health()::snapshot);
-    hooks.onLeave(node.durable().keyed::handOff, node.durable().keyed::stopImmediately);
+    hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }
 }

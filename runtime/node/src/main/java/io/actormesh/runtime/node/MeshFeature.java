@@ -1,22 +1,39 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.cluster.ClusterTls;
+import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.SeparateMeshCheck;
 import io.actormesh.runtime.config.SettingsCheck;
+import io.actormesh.runtime.controller.PolicyController;
+import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.http.TlsSettings;
+import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.MetricSource;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** The membership, the cluster-wide policies and the TLS between nodes. */
-final class MeshFeature implements Feature {
+record MeshFeature(
+    NodeSettings settings,
+    Membership membership,
+    EndpointDirectory endpoints,
+    LinkDirectory links,
+    HostingAuthorization authorization,
+    PolicyController controller,
+    NodeVitals vitals,
+    List<String> deploymentWarnings,
+    Optional<ClusterTls> tls,
+    NettyLinkTransport transport)
+    implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     NodeSettings settings = plan.settings();
     findings.addAll(SettingsCheck.checkDiscovery(settings, plan.application()));
     SeparateMeshCheck.check(settings, plan.application()).ifPresent(findings::add);
@@ -36,28 +53,28 @@ final class MeshFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    var unusedRoutes = node.registry().subscribe(node.endpoints()::accept);
-    var unusedLinks = node.registry().subscribe(node.links()::onRegistryChanged);
-    var unusedAuthorization = node.registry().subscribe(node.authorization()::onRegistryChanged);
+  public void install(FeatureHooks hooks) {
+    var unusedRoutes = membership.registry().subscribe(endpoints::accept);
+    var unusedLinks = membership.registry().subscribe(links::onRegistryChanged);
+    var unusedAuthorization = membership.registry().subscribe(authorization::onRegistryChanged);
     // The policies are loaded before any call is served, because they override the local settings.
     hooks.onStart(
         Phase.JOINED,
         "load the cluster-wide policies",
-        () -> node.controller().catchUp(node.settings().policies().warnAfter()));
-    hooks.readiness("policies", node.controller()::notReadyReason);
-    hooks.warnings("policies", node.controller()::warnings);
-    hooks.warnings("node", node.vitals()::warnings);
-    hooks.warnings("node", node::deploymentWarnings);
-    hooks.warnings("cluster", node.membership()::warnings);
-    hooks.metric(MetricSource.VITALS, node.vitals()::snapshot);
-    node.tls().ifPresent(tls -> watch(tls.credentials(), node, hooks));
+        () -> controller.catchUp(settings.policies().warnAfter()));
+    hooks.readiness("policies", controller::notReadyReason);
+    hooks.warnings("policies", controller::warnings);
+    hooks.warnings("node", vitals::warnings);
+    hooks.warnings("node", () -> deploymentWarnings);
+    hooks.warnings("cluster", membership::warnings);
+    hooks.metric(MetricSource.VITALS, vitals::snapshot);
+    tls.ifPresent(enabled -> watch(enabled.credentials(), hooks));
   }
 
-  private static void watch(ReloadingCredentials credentials, NodeParts node, FeatureHooks hooks) {
+  private void watch(ReloadingCredentials credentials, FeatureHooks hooks) {
     hooks.warnings("cluster-tls", credentials::warnings);
-    hooks.warnings("cluster-tls", node.transport()::warnings);
-    hooks.warnings("cluster-tls", node.authorization()::warnings);
+    hooks.warnings("cluster-tls", transport::warnings);
+    hooks.warnings("cluster-tls", authorization::warnings);
     hooks.metric(
         MetricSource.CLUSTER_CERTIFICATE,
         () ->

@@ -20,7 +20,7 @@ final class NodeAssembly {
   NodeAssembly(NodePlan plan, StartedParts started) {
     this.parts = new NodeParts(plan, started);
     this.hooks = new FeatureHooks(started, parts.metrics().sources());
-    Feature.all().forEach(feature -> feature.install(parts, hooks));
+    Feature.all(parts).forEach(feature -> feature.install(hooks));
     this.registrations = new ConsulRegistrations(parts, plan.application().getConfig("actormesh"));
     this.lifecycle = new Lifecycle(parts, hooks, registrations);
     this.periodicTasks =

@@ -152,7 +152,7 @@ record NodePlan(
             remoteClusters,
             findings,
             openTelemetry);
-    Feature.all().forEach(feature -> feature.validate(plan, findings));
+    Feature.validateAll(plan, findings);
     findings.throwIfAny();
     return plan;
   }

@@ -1,28 +1,37 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.membership.Registry;
+import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.events.topic.TopicEnvironment;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
+import io.actormesh.runtime.time.Timers;
 
 /** The topics and subscriptions that the application declares. */
-final class TopicFeature implements Feature {
+record TopicFeature(
+    NodePlan plan,
+    DurableParts durable,
+    Clients clients,
+    Registry registry,
+    Timers timers,
+    NodeState state)
+    implements Feature {
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    NodeTopics topics = node.plan().topics();
-    DurableParts durable = node.durable();
+  public void install(FeatureHooks hooks) {
+    NodeTopics topics = plan.topics();
     topics.bind(
         new TopicEnvironment(
-            node.clients(),
+            clients,
             durable.consumers,
             durable.persistence.health()::database,
-            node.registry()::snapshot,
-            node.plan().application().getInt("actormesh.keyed.partitions"),
+            registry::snapshot,
+            plan.application().getInt("actormesh.keyed.partitions"),
             durable.node.blocking(),
-            node.timers(),
+            timers,
             NodeSystem.clock(),
             durable.persistence.databaseClock(),
-            node.state()::isLeaving),
-        node.plan().hostings());
+            state::isLeaving),
+        plan.hostings());
     hooks.warnings("topics", topics::warnings);
     if (!topics.isEmpty()) {
       // A node can call the topics that it hosts only after it has announced its readiness.

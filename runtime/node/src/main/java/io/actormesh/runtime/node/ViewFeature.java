@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
@@ -17,10 +18,10 @@ import java.util.function.BiConsumer;
 import org.apache.pekko.Done;
 
 /** The views that the application declares. */
-final class ViewFeature implements Feature {
+record ViewFeature(NodePlan plan, LocalViews views, NodePersistence persistence)
+    implements Feature {
 
-  @Override
-  public void validate(NodePlan plan, Findings findings) {
+  static void validate(NodePlan plan, Findings findings) {
     Set<String> tables = new HashSet<>();
     for (View<?> view : plan.views()) {
       BiConsumer<String, String> error =
@@ -43,16 +44,15 @@ final class ViewFeature implements Feature {
   }
 
   @Override
-  public void install(NodeParts node, FeatureHooks hooks) {
-    LocalViews views = node.durable().views;
+  public void install(FeatureHooks hooks) {
     hooks.started.addSync("views", StopPhase.CALLER, views, LocalViews::close);
     hooks.warnings("views", views::warnings);
-    if (!node.plan().views().isEmpty()) {
+    if (!plan.views().isEmpty()) {
       // A node with an invalid view must fail before it takes over a partition.
       hooks.onStart(
           Phase.JOINED,
           "prepare the views",
-          () -> node.durable().persistence.prepare().thenCompose(prepared -> start(views)));
+          () -> persistence.prepare().thenCompose(prepared -> start(views)));
       hooks.onStart(Phase.HOSTED, "wait for new views", views::awaitShortBuilds);
     }
   }
