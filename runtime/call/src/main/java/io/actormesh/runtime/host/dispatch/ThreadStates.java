@@ -1,0 +1,24 @@
+package io.actormesh.runtime.host.dispatch;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+
+/** Samples the state of another thread without stopping it. */
+final class ThreadStates {
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  private ThreadStates() {}
+
+  /**
+   * Returns whether a thread waits for a lock, a timer or I/O. A thread that reads from a socket is
+   * reported as runnable, and can be recognized only by being in native code.
+   */
+  static boolean isBlocked(Thread thread) {
+    if (thread.getState() != Thread.State.RUNNABLE) {
+      return true;
+    }
+    ThreadInfo info = THREADS.getThreadInfo(thread.getId());
+    return info != null && info.isInNative();
+  }
+}
