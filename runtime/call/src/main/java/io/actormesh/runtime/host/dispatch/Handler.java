@@ -1,0 +1,26 @@
+package io.actormesh.runtime.host.dispatch;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An actor of a service, as the {@link HandlerWatchdog} sees it. The watchdog invokes these methods
+ * on its own thread while the actor is running, so they must not read the actor's mutable state.
+ */
+public interface Handler {
+  String service();
+
+  /** Returns the key of an entity, or null for any other actor. */
+  @Nullable String key();
+
+  /** Returns whether this is an entity or a singleton, of which no second actor may ever run. */
+  boolean isExclusive();
+
+  /** Returns the operation of a call, or a description of any other subject. */
+  String operationOf(Object subject);
+
+  /** Returns how long the actor may take to handle a subject. */
+  long timeoutNanosOf(Object subject);
+
+  /** Runs at each sample that finds the actor still handling the same subject. */
+  default void onStillRunning(RunningHandler running) {}
+}
