@@ -102,6 +102,9 @@ final class CallFactory<C> {
             ? source.values()
             : source.values().withEntityKey(options.entityKey());
     CallContext parent = settings.parentContext();
+    if (parent == null && !source.detached() && options.caller() == null) {
+      environment.observation().lostContexts().check(source.owner(), target.path());
+    }
     InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
     call.given = call.given.withInherited(inherited.withRequestId(options.requestId()));
     Priority rulePriority = call.service.traffic().priority(call);
@@ -142,7 +145,7 @@ final class CallFactory<C> {
       LOG.warn(
           "The step name of a call to {} has no effect, because the call is not part of a"
               + " delivery. In a handler, use its clients parameter. In a service that a handler"
-              + " calls, use onBehalfOf(replyTo) after the message handler has returned.",
+              + " calls, use onBehalfOf(replyTo) where the context is lost.",
           call.target.path());
     }
   }

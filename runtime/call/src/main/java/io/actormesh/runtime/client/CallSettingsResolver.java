@@ -130,6 +130,10 @@ final class CallSettingsResolver {
     // A span that the application started while handling the inbound call takes precedence over the
     // span of that call.
     TraceContext current = source.context() == null ? Tracing.current() : null;
-    return current != null || context == null ? current : context.trace();
+    // If the context is hidden, the current span belongs to another request.
+    if (context == null) {
+      return AmbientContext.unguarded() == null ? current : null;
+    }
+    return current == null ? context.trace() : current;
   }
 }

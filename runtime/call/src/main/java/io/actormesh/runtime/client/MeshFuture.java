@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  * thread for each task on a machine with two cores. If a thread waits in {@link #join} or {@link
  * #get} and the future has no callback, the waiting thread may complete the future itself.
  *
+ * <p>Each callback, on any executor, runs in the context of the request whose code added it. Calls
+ * that it makes inherit that request's identity, trace, priority and request ID, and also its
+ * deadline for as long as its caller waits.
+ *
  * @param <T> the type of the reply
  */
-public final class MeshFuture<T> extends CompletableFuture<T> {
+public final class MeshFuture<T> extends ScopedFuture<T> {
 
   private final Executor executor;
   private volatile @Nullable Runnable cancelAction;

@@ -2,7 +2,8 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.LogContext;
+import io.actormesh.runtime.context.RequestOrigin;
+import io.actormesh.runtime.context.WorkScope;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -18,33 +19,28 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
-public record RequestScope(CallContext context, boolean hasPriority, int flow) {
+public record RequestScope(CallContext context, boolean hasPriority, int flow)
+    implements RequestOrigin {
 
   /** The route label that all of the application's Pekko HTTP routes share. */
   public static final String ROUTE = "(application)";
-
-  private static final ThreadLocal<@Nullable RequestScope> CURRENT = new ThreadLocal<>();
 
   /** Returns the current scope if the given context belongs to it, or null otherwise. */
   static @Nullable RequestScope of(@Nullable CallContext context) {
     if (context == null || !context.service().isEmpty()) {
       return null;
     }
-    RequestScope current = CURRENT.get();
-    return current != null && current.isSameRequest(context) ? current : null;
+    WorkScope scope = WorkScope.current();
+    return scope != null
+            && scope.origin() instanceof RequestScope current
+            && current.isSameRequest(context)
+        ? current
+        : null;
   }
 
   /** Runs a task with this scope and its call context set as current. */
   public void run(Runnable task) {
-    RequestScope outerScope = CURRENT.get();
-    CallContext outerContext = LogContext.enter(context);
-    CURRENT.set(this);
-    try {
-      task.run();
-    } finally {
-      CURRENT.set(outerScope);
-      LogContext.leave(context, outerContext);
-    }
+    WorkScope.handling(this, false).run(task);
   }
 
   /**
@@ -54,7 +50,7 @@ public record RequestScope(CallContext context, boolean hasPriority, int flow) {
   public void replaceCurrent() {
     RequestScope current = of(AmbientContext.current());
     if (current != null && current.isSameRequest(context)) {
-      CURRENT.set(this);
+      var unusedGuard = AmbientContext.setGuard(WorkScope.handling(this, false));
       var unused = AmbientContext.enter(context);
     }
   }

@@ -2,11 +2,10 @@ package io.actormesh.runtime.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.call.AmbientContext;
-import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -279,12 +278,7 @@ final class RoutedClient<C> implements ServiceClient<C> {
    */
   private void completeWithoutContext(
       Call<C> call, MeshFuture<Object> future, Outcome outcome, boolean asStatus) {
-    CallContext previous = AmbientContext.enter(null);
-    try {
-      completeNow(call, future, outcome, asStatus);
-    } finally {
-      AmbientContext.leave(previous);
-    }
+    WorkScope.NONE.run(() -> completeNow(call, future, outcome, asStatus));
   }
 
   private static boolean isRemoteReply(Call<?> call, Outcome outcome) {

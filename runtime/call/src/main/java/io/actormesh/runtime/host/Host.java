@@ -8,10 +8,9 @@ import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.host.actor.CallInterceptor;
+import io.actormesh.runtime.host.actor.InstanceBehaviors;
 import io.actormesh.runtime.host.actor.ServiceSpawner;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
-import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostStreams;
@@ -59,7 +58,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +79,6 @@ public final class Host implements InboundHandler, AutoCloseable {
   private final HostEnvironment environment;
   private final Policies policies;
   private final DeadlineSweeper sweeper;
-  private final KeyExecutor keyExecutor;
   private final ServiceSpawner spawner;
   private final Map<String, ServedService<?>> services = new ConcurrentHashMap<>();
   private final List<Consumer<InstanceChange>> listeners = new CopyOnWriteArrayList<>();
@@ -135,9 +132,6 @@ public final class Host implements InboundHandler, AutoCloseable {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
     this.policies = policies;
     this.sweeper = new DeadlineSweeper(ticker, this::sweep);
-    // The key executor's periodic check runs as part of the deadline sweep, because the overhead of
-    // a dedicated timer would cancel out half of the gain from batching actors.
-    this.keyExecutor = new KeyExecutor(dispatchers.pool(), ticker, sweeper::armed);
     this.environment =
         new HostEnvironment(
             system,
@@ -145,7 +139,7 @@ public final class Host implements InboundHandler, AutoCloseable {
             ticker,
             sweeper,
             dispatchers,
-            dispatchers.occupancy(),
+            dispatchers.watchdog(),
             streams,
             observer,
             codecs,
@@ -158,7 +152,7 @@ public final class Host implements InboundHandler, AutoCloseable {
                 ResourceLimits.ofJvm().hostedCalls(),
                 ticker,
                 observer::onLimitHeld));
-    this.spawner = new ServiceSpawner(environment, keyExecutor);
+    this.spawner = new ServiceSpawner(environment);
   }
 
   /** Returns the usage of the memory budget for the messages of queued and running calls. */
@@ -195,7 +189,8 @@ public final class Host implements InboundHandler, AutoCloseable {
    */
   public <C> CompletionStage<HostedService> host(
       ServiceContract<C> contract, Supplier<Behavior<C>> behavior, int instances) {
-    return host(contract, instances, () -> true, false, intercepted(behavior));
+    return host(
+        contract, instances, ServiceContext.NO_LEASE, false, InstanceBehaviors.of(behavior));
   }
 
   /**
@@ -208,7 +203,7 @@ public final class Host implements InboundHandler, AutoCloseable {
    */
   public <C> CompletionStage<HostedService> hostSingleton(
       ServiceContract<C> contract, Supplier<Behavior<C>> behavior, BooleanSupplier leaseCheck) {
-    return host(contract, 1, leaseCheck, false, intercepted(behavior));
+    return host(contract, 1, leaseCheck, false, InstanceBehaviors.of(behavior));
   }
 
   /**
@@ -221,16 +216,7 @@ public final class Host implements InboundHandler, AutoCloseable {
       ServiceContract<C> contract,
       BooleanSupplier leaseCheck,
       Function<Instance<C>, Behavior<RunToken>> parent) {
-    return host(contract, 1, leaseCheck, true, parent);
-  }
-
-  private static <C> Function<Instance<C>, Behavior<RunToken>> intercepted(
-      Supplier<Behavior<C>> behavior) {
-    return instance ->
-        Behaviors.<Object, C>intercept(
-                () -> new CallInterceptor<>(instance),
-                Behaviors.setup(actorContext -> behavior.get()))
-            .narrow();
+    return host(contract, 1, leaseCheck, true, InstanceBehaviors.ofParent(parent));
   }
 
   private <C> CompletionStage<HostedService> host(
@@ -238,7 +224,7 @@ public final class Host implements InboundHandler, AutoCloseable {
       int instances,
       BooleanSupplier leaseCheck,
       boolean keyed,
-      Function<Instance<C>, Behavior<RunToken>> behaviorFactory) {
+      InstanceBehaviors<C> behaviors) {
     PublishedPolicy policy = policies.of(contract.name());
     ServiceLifecycle lifecycle = new ServiceLifecycle(contract.name(), instances);
     ServiceContext context =
@@ -251,15 +237,15 @@ public final class Host implements InboundHandler, AutoCloseable {
               "Service " + contract.name() + " is already hosted on this node", null));
     }
     invalidateRoutes();
-    return start(served, behaviorFactory);
+    return start(served, behaviors);
   }
 
   private <C> CompletionStage<HostedService> start(
-      ServedService<C> served, Function<Instance<C>, Behavior<RunToken>> behaviorFactory) {
+      ServedService<C> served, InstanceBehaviors<C> behaviors) {
     ServiceContext context = served.context();
     context.lifecycle().setCleanup(() -> onServiceStopped(served));
     try {
-      spawner.spawn(served, behaviorFactory);
+      spawner.spawn(served, behaviors);
     } catch (RuntimeException e) {
       context.lifecycle().onSpawnFailed(e);
     }
@@ -367,6 +353,12 @@ public final class Host implements InboundHandler, AutoCloseable {
     return services.containsKey(service);
   }
 
+  /** Returns whether a service is hosted and has a call that has started and not finished. */
+  public boolean isServing(String service) {
+    ServedService<?> served = services.get(service);
+    return served != null && served.instances().stream().anyMatch(Instance::hasRunningCalls);
+  }
+
   /** Returns the status of every hosted service, sorted by service name. */
   public List<HostedServiceStatus> status() {
     return services.values().stream()
@@ -450,7 +442,8 @@ public final class Host implements InboundHandler, AutoCloseable {
   }
 
   private boolean sweep(long now) {
-    keyExecutor.check();
+    spawner.checkKeyExecutors();
+    environment.watchdog().sample();
     boolean callsRemain = false;
     for (ServedService<?> served : services.values()) {
       callsRemain |= served.sweep(now);
@@ -466,7 +459,7 @@ public final class Host implements InboundHandler, AutoCloseable {
   public void close() {
     sweeper.close();
     // Actors and deferred replies may be waiting for the next sweep, which will never run.
-    keyExecutor.check();
+    spawner.checkKeyExecutors();
   }
 
   /** Returns the node-wide inputs to access control. */

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
+import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.InstanceActor;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.instance.ServiceLifecycle;
@@ -66,6 +67,7 @@ class CallCompletionPropertyTest {
     private final DeadlineSweeper sweeper = new DeadlineSweeper(() -> now, time -> false);
     private final ServiceContext context;
     private final Instance<Probe.Command> instance;
+    private InstanceActor actor;
     private final List<FakeCall> admitted = new ArrayList<>();
     private final List<HostedCall<Probe.Command>> claimed = new ArrayList<>();
     private final Deque<HostedCall<Probe.Command>> started = new ArrayDeque<>();
@@ -79,7 +81,7 @@ class CallCompletionPropertyTest {
               () -> now,
               sweeper,
               null,
-              new ThreadOccupancy(),
+              new HandlerWatchdog(() -> 0),
               null,
               (service, id) -> counters,
               name -> Optional.empty(),
@@ -102,7 +104,8 @@ class CallCompletionPropertyTest {
 
     void restart() {
       mailbox = TestInbox.create();
-      instance.lifecycle().onActorStarted(mailbox.getRef());
+      actor = new InstanceActor(mailbox.getRef());
+      instance.lifecycle().onActorStarted(actor);
     }
 
     void admit(String operation, Priority priority) {
@@ -162,7 +165,7 @@ class CallCompletionPropertyTest {
           started.add(call);
         }
       }
-      instance.scheduler().onTokenProcessed(call);
+      instance.scheduler().onTokenProcessed(call, actor);
     }
 
     void reply() {

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
+import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.instance.DeadlineSweeper;
 import io.actormesh.runtime.host.instance.HostEnvironment;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.InstanceActor;
 import io.actormesh.runtime.host.instance.OperationBinding;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
@@ -44,6 +45,7 @@ class OverloadTest {
       new OverloadPropagation().of("probe", "say");
   private final OperationBinding<Probe.Command> say = say();
   private Instance<Probe.Command> instance;
+  private InstanceActor actor;
   private long timeoutNanos = 15_000 * MILLI;
   private long now;
 
@@ -61,7 +63,7 @@ class OverloadTest {
             () -> now,
             sweeper,
             null,
-            new ThreadOccupancy(),
+            new HandlerWatchdog(() -> 0),
             null,
             (service, id) ->
                 new HostObserver.InstanceObserver() {
@@ -85,7 +87,8 @@ class OverloadTest {
                 new PublishedPolicy(policy.of("probe")),
                 host,
                 new ServiceLifecycle("probe", 1)));
-    instance.lifecycle().onActorStarted(mailbox.getRef());
+    actor = new InstanceActor(mailbox.getRef());
+    instance.lifecycle().onActorStarted(actor);
   }
 
   @AfterEach
@@ -121,7 +124,7 @@ class OverloadTest {
           assertThat(claimed.message()).isNotNull();
           claimed.reply("done");
         }
-        instance.scheduler().onTokenProcessed(claimed);
+        instance.scheduler().onTokenProcessed(claimed, actor);
       } else {
         now += 10 * MILLI;
       }
@@ -219,7 +222,7 @@ class OverloadTest {
     instance.scheduler().onTokenReceived();
     HostedCall<Probe.Command> claimed = instance.scheduler().claim();
     claimed.fail(RefusalMessages.failed(new IllegalStateException("no stock")), Outcome.SUCCESS);
-    instance.scheduler().onTokenProcessed(claimed);
+    instance.scheduler().onTokenProcessed(claimed, actor);
     assertThat(failing.await().load().overloadLevel()).isEqualTo(300);
     assertThat(run(1, Priority.NORMAL).get(0).await().load().overloadLevel()).isEqualTo(300);
   }

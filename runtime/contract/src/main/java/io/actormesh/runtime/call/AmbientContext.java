@@ -1,49 +1,58 @@
 package io.actormesh.runtime.call;
 
-import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-local access to the context of the call that the current thread is processing. The host
- * sets the context while the service's behavior handles a message, so that calls made from the
- * handler inherit the deadline, priority and trace. The context is cleared when the handler
- * returns. Code that runs later, for example after {@code pipeToSelf} or {@code ask}, must identify
- * the call explicitly with {@code client.onBehalfOf(replyTo)}.
+ * Thread-local access to the context of the call that the current thread is processing. The mesh
+ * sets the context while a service handles a message or continues a request, so that nested calls
+ * inherit the deadline, priority, identity and trace.
  *
  * @hidden
  */
 @ApiStatus.Internal
 public final class AmbientContext {
+  /** A check of the thread's context each time that it is read. */
+  public interface Guard {
+    /** Returns the context that applies to the running code, or null if none does. */
+    @Nullable CallContext check(CallContext context);
+  }
 
-  private static final ThreadLocal<@Nullable CallContext> CURRENT = new ThreadLocal<>();
+  /** The values of one thread, which are kept together so that they need only one lookup. */
+  static final class State {
+    @Nullable CallContext context;
+    @Nullable Guard guard;
 
-  private static final ThreadLocal<@Nullable BooleanSupplier> HIDDEN = new ThreadLocal<>();
+    /** The context whose entries are in the MDC. */
+    @Nullable CallContext logged;
+  }
+
+  static final ThreadLocal<State> STATE = ThreadLocal.withInitial(State::new);
 
   private AmbientContext() {}
 
-  /**
-   * Returns the context of the call that this thread is processing, or null outside a message
-   * handler.
-   */
+  /** Returns the context of the call that this thread is processing, or null if there is none. */
   public static @Nullable CallContext current() {
-    CallContext context = CURRENT.get();
-    if (context == null) {
-      return null;
-    }
-    BooleanSupplier hidden = HIDDEN.get();
-    return hidden != null && hidden.getAsBoolean() ? null : context;
+    State state = STATE.get();
+    return state.context == null || state.guard == null
+        ? state.context
+        : state.guard.check(state.context);
   }
 
-  /**
-   * Makes {@link #current} return null on this thread whenever {@code condition} is true.
-   *
-   * @param condition the condition under which the context is hidden, or null to never hide it
-   * @return the previous condition, which the caller must restore in a finally block
-   */
-  public static @Nullable BooleanSupplier hideWhile(@Nullable BooleanSupplier condition) {
-    BooleanSupplier previous = HIDDEN.get();
-    HIDDEN.set(condition);
+  /** Returns the context that was entered last, whether or not it applies to the running code. */
+  public static @Nullable CallContext unguarded() {
+    return STATE.get().context;
+  }
+
+  public static @Nullable Guard guard() {
+    return STATE.get().guard;
+  }
+
+  /** Sets the guard, and returns the previous one, which must be restored in a finally block. */
+  public static @Nullable Guard setGuard(@Nullable Guard guard) {
+    State state = STATE.get();
+    Guard previous = state.guard;
+    state.guard = guard;
     return previous;
   }
 
@@ -52,15 +61,14 @@ public final class AmbientContext {
    * to {@link #leave} in a finally block.
    */
   public static @Nullable CallContext enter(@Nullable CallContext context) {
-    CallContext previous = CURRENT.get();
-    CURRENT.set(context);
+    State state = STATE.get();
+    CallContext previous = state.context;
+    state.context = context;
     return previous;
   }
 
   /** Restores the context that was current before {@link #enter} was called. */
   public static void leave(@Nullable CallContext previous) {
-    // Store null instead of calling remove(): recreating the thread-local entry would allocate a
-    // weak reference for every call.
-    CURRENT.set(previous);
+    STATE.get().context = previous;
   }
 }

@@ -75,11 +75,13 @@ public record CallContext(
   }
 
   /**
-   * Returns the context of the call whose message the current thread is processing. Use this method
-   * in a service's message handler, for example to get the caller's identity. The result is empty
-   * outside a message handler, and in tests that send messages directly to the actor. After the
-   * handler has returned, use {@code CallContexts.of(replyTo)} to look up the context by its reply
-   * reference.
+   * Returns the context of the call for which the current thread is working, for example to get the
+   * caller's identity. It is available in a service's message handler, in the callbacks of the
+   * mesh's futures, and after {@code pipeToSelf} and {@code context.ask}. Once the caller has
+   * stopped waiting, those continuations see a deadline in the distant future.
+   *
+   * <p>The result is empty where the call is unknown, such as in an unstashed message, and in tests
+   * that send messages directly to the actor. Use {@code CallContexts.of(replyTo)} there.
    */
   public static Optional<CallContext> current() {
     return Optional.ofNullable(AmbientContext.current());

@@ -15,15 +15,26 @@ public final class LogContext {
 
   /** Calls {@link AmbientContext#enter}, and sets the entries of the MDC. */
   public static @Nullable CallContext enter(CallContext context) {
-    CallContext previous = AmbientContext.enter(context);
-    replace(previous, context);
-    return previous;
+    var unused = show(context);
+    return AmbientContext.enter(context);
   }
 
   /** Reverts {@link #enter}. Entries that the call did not set are left alone. */
-  public static void leave(CallContext context, @Nullable CallContext previous) {
-    replace(context, previous);
+  public static void leave(@Nullable CallContext previous) {
+    var unused = show(previous);
     AmbientContext.leave(previous);
+  }
+
+  /** Sets the entries of the MDC, and returns the context whose entries they replace. */
+  @SuppressWarnings("ReferenceEquality") // The comparison only saves work.
+  public static @Nullable CallContext show(@Nullable CallContext context) {
+    AmbientContext.State state = AmbientContext.STATE.get();
+    CallContext previous = state.logged;
+    if (previous != context) {
+      state.logged = context;
+      replace(previous, context);
+    }
+    return previous;
   }
 
   private static void replace(@Nullable CallContext old, @Nullable CallContext next) {

@@ -224,6 +224,16 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   }
 
   @Override
+  public String key() {
+    return key;
+  }
+
+  @Override
+  public boolean isExclusive() {
+    return true;
+  }
+
+  @Override
   protected String describe() {
     return instance.service() + " " + key;
   }

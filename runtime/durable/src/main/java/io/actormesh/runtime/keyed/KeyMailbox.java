@@ -1,6 +1,7 @@
 package io.actormesh.runtime.keyed;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.host.actor.ServiceMailbox;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -60,7 +61,7 @@ public final class KeyMailbox implements MailboxType, ProducesMessageQueue<KeyMa
 
     @Override
     public void enqueue(ActorRef receiver, Envelope envelope) {
-      Node node = new Node(envelope);
+      Node node = new Node(ServiceMailbox.withScope(envelope));
       do {
         node.next = pushed;
       } while (!PUSHED.compareAndSet(this, node.next, node));

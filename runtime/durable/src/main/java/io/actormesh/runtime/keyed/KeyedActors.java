@@ -226,7 +226,7 @@ public final class KeyedActors<C> {
               : null;
     }
     batch.send();
-    instance.scheduler().onTokenProcessed(null);
+    instance.scheduler().onTokenProcessed();
     return Behaviors.same();
   }
 

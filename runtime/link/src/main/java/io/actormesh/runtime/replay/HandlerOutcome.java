@@ -77,7 +77,7 @@ public final class HandlerOutcome {
     } catch (Exception | LinkageError | AssertionError e) {
       return CompletableFuture.failedFuture(e);
     } finally {
-      LogContext.leave(context, outer);
+      LogContext.leave(outer);
     }
   }
 

@@ -17,6 +17,7 @@ import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
+import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.controller.PolicyController;
 import io.actormesh.runtime.entity.RoutedEntities;
@@ -172,7 +173,8 @@ final class NodeParts {
             CallContexts::of,
             network.host.overloadPropagation(),
             node.tap,
-            node.telemetry.tracing()));
+            node.telemetry.tracing(),
+            new LostContexts(network.host::isServing)));
   }
 
   OpenPorts ports() {

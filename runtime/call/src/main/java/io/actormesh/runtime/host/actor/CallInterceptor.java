@@ -1,8 +1,12 @@
 package io.actormesh.runtime.host.actor;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.InstanceActor;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
@@ -11,6 +15,7 @@ import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  * next call from the instance's queue. Deferred calls stay in that queue, where they can still
  * expire or be rejected.
  */
-public final class CallInterceptor<C> extends ServiceInterceptor<C> {
+public sealed class CallInterceptor<C> extends ServiceInterceptor<C> permits StandInInterceptor {
 
   private boolean tokenDropped;
+
+  /** The actor as its instance knows it, or null until the behavior has started. */
+  private volatile @Nullable InstanceActor actor;
+
+  /** Whether the behavior is persistent, so that a second actor would write the same data. */
+  private volatile boolean persistent;
 
   public CallInterceptor(Instance<C> instance) {
     super(instance);
@@ -31,9 +42,53 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
     Behavior<C> started = super.aroundStart(context, target);
     if (Behavior.isAlive(started)) {
-      instance.lifecycle().onActorStarted(context.asJava().getSelf().narrow());
+      InstanceActor self = new InstanceActor(context.asJava().getSelf().narrow());
+      actor = self;
+      onStarted(self, context.asJava());
     }
     return started;
+  }
+
+  void onStarted(InstanceActor self, ActorContext<?> context) {
+    instance.lifecycle().onActorStarted(self);
+  }
+
+  /** Runs when the behavior has stopped itself. */
+  void onStopping() {
+    instance.lifecycle().onActorStopping();
+  }
+
+  final boolean hasStarted() {
+    return actor != null;
+  }
+
+  final InstanceActor actor() {
+    return requireNonNull(actor);
+  }
+
+  @Override
+  protected final void afterBehavior(@Nullable Behavior<C> started, boolean failed) {
+    if (!persistent && phase() != ActorPhase.PLAIN && phase() != ActorPhase.RESTARTING) {
+      persistent = true;
+    }
+  }
+
+  @Override
+  public final @Nullable String key() {
+    return null;
+  }
+
+  @Override
+  public final boolean isExclusive() {
+    return instance.isLeased();
+  }
+
+  @Override
+  public final void onStillRunning(RunningHandler running) {
+    InstanceActor self = actor;
+    if (self != null && !persistent && !isExclusive()) {
+      instance.actors().onStillRunning(self, running);
+    }
   }
 
   @Override
@@ -44,7 +99,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
   @Override
   protected Behavior<C> runCall(
       Object token, TypedActorContext<?> context, ReceiveTarget<C> target) {
-    instance.scheduler().onTokenReceived();
+    actor().onTokenReceived();
     BatchWindow window = instance.scheduler().window();
     if (!window.isOpen()) {
       return runNext(context, target);
@@ -59,7 +114,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
 
   @Override
   protected void defer(Object token) {
-    instance.scheduler().onTokenReceived();
+    actor().onTokenReceived();
     instance.scheduler().window().close();
     tokenDropped = true;
   }
@@ -91,7 +146,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
     C message = call == null ? null : decode(call);
     Behavior<C> next =
         call == null || message == null ? Behaviors.same() : apply(call, message, context, target);
-    instance.scheduler().onTokenProcessed(call);
+    instance.scheduler().onTokenProcessed(call, actor());
     return next;
   }
 
@@ -99,7 +154,7 @@ public final class CallInterceptor<C> extends ServiceInterceptor<C> {
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
     Behavior<C> next = run(call, message, context, target);
     if (!Behavior.isAlive(next) && !isReplaceable()) {
-      instance.lifecycle().onActorStopping();
+      onStopping();
     }
     return next;
   }

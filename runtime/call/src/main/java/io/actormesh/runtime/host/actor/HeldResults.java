@@ -21,10 +21,11 @@ final class HeldResults {
 
   /** Returns whether a message belongs to a call, so that it must be held. */
   static boolean isResult(Object message) {
-    return isFromApplication(message) && !ReplyRefs.in(message).isEmpty();
+    return message instanceof PipedResult
+        || (isFromApplication(message) && !ReplyRefs.in(message).isEmpty());
   }
 
-  private static boolean isFromApplication(Object message) {
+  static boolean isFromApplication(Object message) {
     return !message.getClass().getName().startsWith("org.apache.pekko.");
   }
 

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.host.actor;
 
-import java.lang.StackWalker.StackFrame;
+import io.actormesh.runtime.context.ScopedOutcome;
+import io.actormesh.runtime.context.WorkScope;
 import java.lang.reflect.Field;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -13,14 +13,14 @@ import org.apache.pekko.actor.typed.internal.BehaviorImpl;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
-import org.apache.pekko.actor.typed.internal.StashBufferImpl;
 import org.apache.pekko.actor.typed.internal.UnstashException;
 import org.jspecify.annotations.Nullable;
+import scala.Function1;
 
 /**
  * Inspects properties of a running behavior for which Pekko has no public API: whether a persistent
- * actor or a supervisor would stash a command, which supervisors and persistence ID it has, and
- * whether the current message was unstashed.
+ * actor or a supervisor would stash a command, and which supervisors and persistence ID it has. It
+ * also handles the internal messages of {@code pipeToSelf} and of message adapters.
  *
  * <p>Pekko Persistence is identified by class names, because it is an optional dependency. {@code
  * HostGuaranteesTest} or {@code SupervisionTest} fails if a Pekko release changes any of these
@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class PekkoInternals {
 
   private static final String PERSISTENCE = "org.apache.pekko.persistence.typed.";
-
-  private static final StackWalker STACK =
-      StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE), 16);
 
   /** The actor phase indicated by each behavior or interceptor class. */
   private static final ClassValue<ActorPhase> PHASES =
@@ -167,7 +164,45 @@ public final class PekkoInternals {
 
   /** Applies the function of {@code pipeToSelf} or {@code context.ask} to an undelivered result. */
   static @Nullable Object adapt(Object message) {
-    return message instanceof AdaptMessage<?, ?> pending ? pending.adapt() : message;
+    return withOutcomeScope(message) instanceof AdaptMessage<?, ?> pending
+        ? pending.adapt()
+        : message;
+  }
+
+  /**
+   * Makes the function of {@code pipeToSelf} or {@code context.ask} return a {@link PipedResult},
+   * if the result's request is known. Must be called on the thread that sends the result.
+   */
+  static Object withScope(Object message) {
+    if (!(message instanceof AdaptMessage<?, ?> pending)) {
+      return message;
+    }
+    if (pending.message() instanceof ScopedOutcome) {
+      return withOutcomeScope(message);
+    }
+    WorkScope scope = WorkScope.captureVerified();
+    return scope.origin() == null ? message : inScope(pending, pending.message(), scope);
+  }
+
+  private static Object withOutcomeScope(Object message) {
+    return message instanceof AdaptMessage<?, ?> pending
+            && pending.message() instanceof ScopedOutcome scoped
+        ? inScope(pending, scoped.outcome(), scoped.scope())
+        : message;
+  }
+
+  @SuppressWarnings("unchecked") // The value is the one that the function expects.
+  private static Object inScope(AdaptMessage<?, ?> pending, Object value, WorkScope scope) {
+    var function = (Function1<Object, Object>) pending.adapter();
+    return new AdaptMessage<Object, Object>(
+        value,
+        result -> {
+          Object adapted = scope.call(() -> function.apply(result));
+          // Pekko Persistence pipes messages of its own, which must never be held.
+          return adapted != null && HeldResults.isFromApplication(adapted)
+              ? new PipedResult(adapted, scope)
+              : adapted;
+        });
   }
 
   /** Wraps a message so that the receiver applies its message adapter. */
@@ -200,25 +235,5 @@ public final class PekkoInternals {
     return thrown instanceof UnstashException<?> wrapper
         ? unwrapUnstashed(wrapper.cause())
         : thrown;
-  }
-
-  /**
-   * Returns whether the current thread is processing a stashed message within the innermost {@link
-   * CallScope}. It inspects the stack, which takes a few microseconds.
-   */
-  static boolean isUnstashing() {
-    return STACK.walk(
-        frames ->
-            frames
-                .takeWhile(frame -> frame.getDeclaringClass() != CallScope.class)
-                .anyMatch(PekkoInternals::unstashes));
-  }
-
-  private static boolean unstashes(StackFrame frame) {
-    Class<?> type = frame.getDeclaringClass();
-    // Pekko Persistence runs stashed read-only commands in its own loop, so the stash buffer does
-    // not always appear on the stack.
-    return type == StashBufferImpl.class
-        || (PHASES.get(type) == ActorPhase.IDLE && frame.getMethodName().contains("Unstash"));
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.host.instance.ReplyRef;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -38,8 +37,8 @@ public final class ReplyRefs {
   }
 
   private static Set<ReplyRef> search(Object message, int depth) {
-    Set<ReplyRef> found = Collections.newSetFromMap(new IdentityHashMap<>());
-    collect(message, depth, found);
+    Set<ReplyRef> found = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    collect(message instanceof PipedResult piped ? piped.message() : message, depth, found);
     return found;
   }
 
@@ -61,12 +60,8 @@ public final class ReplyRefs {
 
   private static void collectFields(Object owner, int depth, Set<ReplyRef> found)
       throws IllegalAccessException {
-    for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
-      for (Field field : type.getDeclaredFields()) {
-        if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
-          collect(field.get(owner), depth, found);
-        }
-      }
+    for (Field field : InstanceFields.of(owner)) {
+      collect(field.get(owner), depth, found);
     }
   }
 }

@@ -2,7 +2,9 @@ package io.actormesh.runtime.host.actor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
+import io.actormesh.runtime.context.WorkScope;
+import io.actormesh.runtime.host.dispatch.Handler;
+import io.actormesh.runtime.host.dispatch.HandlerSlot;
 import io.actormesh.runtime.host.instance.CallState;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
@@ -11,6 +13,8 @@ import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
@@ -32,10 +36,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An interceptor must be used only on its actor's thread.
  */
-public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, C> {
+public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, C>
+    implements Handler {
 
   public final Instance<C> instance;
 
+  private final MessageScopes scopes = new MessageScopes();
+  private ActorStage stage = ActorStage.STARTING;
   private ActorPhase phase = ActorPhase.PLAIN;
   private long phaseStartNanos;
 
@@ -50,19 +57,6 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * restart, or null at other times.
    */
   private @Nullable Refusal recoveryRejection;
-
-  /**
-   * Whether the behavior may have stashed a message. It is false as long as every message was a
-   * request to which the behavior replied immediately.
-   */
-  private boolean mayHaveStashed;
-
-  private boolean wasReady;
-
-  /** Whether the behavior has received a call, or a message that belongs to one. */
-  private boolean hasServed;
-
-  private boolean replaceable;
 
   /** The results that wait for a recovery or a write, or null if there are none. */
   private @Nullable HeldResults held;
@@ -101,10 +95,10 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   /** Handles a mailbox message that is not a call. */
   protected Behavior<C> receiveOther(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
-    mayHaveStashed = true;
+    WorkScope scope = scopes.ofMessage(message, instance.service(), phase);
     @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
-    C command = (C) message;
-    return resume(context, observe(context, forward(context, command, target)));
+    C command = (C) (message instanceof PipedResult piped ? piped.message() : message);
+    return resume(context, observe(context, scope.call(() -> forward(context, command, target))));
   }
 
   /**
@@ -123,7 +117,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
    * itself, and must be replaced without a backoff.
    */
   public final boolean isReplaceable() {
-    return replaceable;
+    return stage == ActorStage.REPLACEABLE;
   }
 
   /** Runs when the actor stops. */
@@ -135,12 +129,27 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   /** Returns whether the behavior has ever been able to handle a command. */
   public final boolean wasReady() {
-    return wasReady;
+    return stage.wasReady();
+  }
+
+  @Override
+  public final String service() {
+    return instance.service();
+  }
+
+  @Override
+  public final String operationOf(Object subject) {
+    return HandlerSubjects.describe(subject);
+  }
+
+  @Override
+  public final long timeoutNanosOf(Object subject) {
+    return HandlerSubjects.timeoutNanos(subject, instance.policy());
   }
 
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
-    ThreadOccupancy.Slot thread = instance.occupyThread();
+    HandlerSlot thread = instance.watchdog().enter(this, HandlerSubjects.STARTUP);
     try {
       return observe(context, target.start(context));
     } finally {
@@ -151,7 +160,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   @Override
   public final Behavior<C> aroundReceive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
-    ThreadOccupancy.Slot thread = instance.occupyThread();
+    HandlerSlot thread = instance.watchdog().enter(this, message);
     Object trigger = message;
     try {
       if (message instanceof LateMessage late) {
@@ -159,7 +168,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
         if (adopted == null) {
           return Behaviors.same();
         }
-        hasServed = true;
+        stage = stage.onWork();
         if (PekkoInternals.needsRegisteredAdapter(adopted)) {
           context.asJava().getSelf().tell(adopted);
           return Behaviors.same();
@@ -226,7 +235,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   @Override
   public final Behavior<C> aroundSignal(
       TypedActorContext<Object> context, Signal signal, SignalTarget<C> target) {
-    ThreadOccupancy.Slot thread = instance.occupyThread();
+    HandlerSlot thread = instance.watchdog().enter(this, signal);
     try {
       if (signal instanceof PostStop) {
         if (held != null) {
@@ -250,8 +259,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
 
   /**
    * Fails the call that caused an exception, and prepares the immediate replacement of the actor.
-   * Returns false if the next actor would probably fail too, so that it needs a backoff. Each
-   * immediate replacement follows a call, so an actor cannot restart in a loop.
+   * Returns false if the next actor would probably fail too, so that it needs a backoff.
    */
   private boolean tryContain(Throwable thrown, Object trigger) {
     Object result = held == null ? null : held.current();
@@ -259,17 +267,16 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
         new SupervisedFailure(thrown, result == null ? trigger : result, true);
     Throwable cause = failure.cause();
     boolean fatal = cause instanceof VirtualMachineError && !(cause instanceof StackOverflowError);
-    if (!hasServed || !wasReady || fatal || StoreFailures.isStoreFailure(cause)) {
+    if (fatal || StoreFailures.isStoreFailure(cause)) {
       return false;
     }
-    replaceable = true;
+    stage = stage.onException();
+    if (!isReplaceable()) {
+      return false;
+    }
     onReplaceable();
     Refusal refusal = RefusalMessages.failed(cause);
-    boolean causedByCall = currentCall != null;
-    if (currentCall != null) {
-      currentCall.fail(refusal, Outcome.IGNORED);
-      currentCall = null;
-    }
+    boolean causedByCall = failCurrentCall(refusal);
     failure.failEarlierCalls(this, refusal, causedByCall);
     instance
         .exceptions()
@@ -283,29 +290,51 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     if (cause == null || !tryContain(cause, PostStop.instance())) {
       return next;
     }
-    Refusal refusal = RefusalMessages.failed(PekkoInternals.unwrapUnstashed(cause));
+    failOpenCalls(RefusalMessages.failed(PekkoInternals.unwrapUnstashed(cause)));
+    return Behaviors.stopped();
+  }
+
+  /** Returns the calls that this actor has received and has not answered. */
+  final List<HostedCall<?>> openCalls() {
+    List<HostedCall<?>> open = new ArrayList<>();
     instance.forEachCall(
         call -> {
           if (call.isAwaitingReplyFrom(this)) {
-            call.fail(refusal, Outcome.IGNORED);
+            open.add(call);
           }
         });
-    return Behaviors.stopped();
+    return open;
+  }
+
+  final void failOpenCalls(Refusal refusal) {
+    var unused = failCurrentCall(refusal);
+    openCalls().forEach(call -> call.fail(refusal, Outcome.IGNORED));
+  }
+
+  /** Fails the call that has just run, and returns whether there was one. */
+  private boolean failCurrentCall(Refusal refusal) {
+    HostedCall<C> call = currentCall;
+    currentCall = null;
+    if (call != null) {
+      call.fail(refusal, Outcome.IGNORED);
+    }
+    return call != null;
   }
 
   /** Applies the behavior to a started call, and returns the next behavior. */
   public final Behavior<C> run(
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
-    hasServed = true;
+    stage = stage.onWork();
     currentCall = call;
-    Behavior<C> result = CallScope.apply(call, message, context, target, mayHaveStashed);
+    var unused = instance.watchdog().enter(this, call);
+    Behavior<C> result = scopes.ofCall(call).call(() -> target.apply(context, message));
     if (Behavior.isUnhandled(result)) {
       currentCall = null;
       call.fail(RefusalMessages.unhandled(call.operation()), Outcome.IGNORED);
       return result;
     }
     if (call.state() != CallState.COMPLETED) {
-      mayHaveStashed = true;
+      scopes.onCallLeftOpen();
       call.awaitReplyFrom(this);
     }
     return observe(context, result);
@@ -370,6 +399,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     if (supervised) {
       failCalls(before);
     }
+    scopes.afterBehavior(isNew(next) ? next : null, phase, supervised);
     afterBehavior(isNew(next) ? next : null, supervised || PekkoInternals.isFailed(next));
     if (currentCall != null && (phase != ActorPhase.WRITING || !Behavior.isAlive(next))) {
       // If the actor has failed, the call is left open here. The host fails it later, when the
@@ -388,7 +418,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       recordPhaseEnd(!restarted && !phase.failsInto(next));
       phase = next;
     }
-    wasReady |= phase.acceptsCommands();
+    if (phase.acceptsCommands()) {
+      stage = stage.onReady();
+    }
     if (phase != ActorPhase.RESTARTING) {
       recoveryRejection = null;
     }
@@ -422,11 +454,7 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
             ? Refusal.of(
                 RefusalReason.FAILED, "the actor failed and is being restarted by its supervisor")
             : RefusalMessages.actorFailed(describe(), failure.cause());
-    boolean causedByCall = currentCall != null;
-    if (currentCall != null) {
-      currentCall.fail(refusal, Outcome.IGNORED);
-      currentCall = null;
-    }
+    boolean causedByCall = failCurrentCall(refusal);
     if (failure == null) {
       return;
     }

@@ -3,8 +3,6 @@ package io.actormesh.runtime.host.actor;
 import io.actormesh.runtime.host.actor.ServiceSupervisor.Command;
 import io.actormesh.runtime.host.dispatch.KeyExecutor;
 import io.actormesh.runtime.host.instance.HostEnvironment;
-import io.actormesh.runtime.host.instance.Instance;
-import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.service.ServedService;
 import java.time.Duration;
@@ -14,11 +12,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** Spawns and stops the actors of services. This class is thread-safe. */
@@ -37,27 +34,25 @@ public final class ServiceSpawner {
   private static final AtomicLong SUPERVISOR_SEQUENCE = new AtomicLong();
 
   private final HostEnvironment environment;
-  private final KeyExecutor keyExecutor;
+  private final List<KeyExecutor> keyExecutors = new CopyOnWriteArrayList<>();
   private final Map<ServedService<?>, ActorRef<Command>> supervisors = new ConcurrentHashMap<>();
 
-  public ServiceSpawner(HostEnvironment environment, KeyExecutor keyExecutor) {
+  public ServiceSpawner(HostEnvironment environment) {
     this.environment = environment;
-    this.keyExecutor = keyExecutor;
   }
 
   /**
    * Starts the actors of a service.
    *
-   * @param behaviorFactory creates the behavior of an instance's actor, initially and on each
-   *     restart
+   * @param behaviors creates the behaviors of the instances' actors
    */
-  public <C> void spawn(
-      ServedService<C> served, Function<Instance<C>, Behavior<RunToken>> behaviorFactory) {
+  public <C> void spawn(ServedService<C> served, InstanceBehaviors<C> behaviors) {
     ServiceContext context = served.context();
     DispatcherSelector dispatcher =
         environment
             .dispatchers()
-            .select(context.name(), context.policy(), context.keyed() ? keyExecutor : null);
+            .select(
+                context.name(), context.policy(), context.keyed() ? newKeyExecutor(context) : null);
     // The name includes a sequence number, because the supervisor of a withdrawn service with the
     // same name may not have terminated yet.
     String name = SupervisorNames.of(context.name(), SUPERVISOR_SEQUENCE.incrementAndGet());
@@ -65,7 +60,7 @@ public final class ServiceSpawner {
         environment
             .system()
             .systemActorOf(
-                ServiceSupervisor.create(served, behaviorFactory, dispatcher),
+                ServiceSupervisor.create(served, behaviors, dispatcher),
                 name,
                 DispatcherSelector.fromConfig(SUPERVISOR_DISPATCHER));
     supervisors.put(served, supervisor);
@@ -74,6 +69,34 @@ public final class ServiceSpawner {
     // stopped.
     var unusedTermination =
         environment.system().getWhenTerminated().thenRun(() -> context.lifecycle().markStopped());
+  }
+
+  /**
+   * Creates the executor of a keyed service. Its periodic check runs as part of the deadline sweep,
+   * because the overhead of a dedicated timer would cancel out half of the gain from batching.
+   */
+  private KeyExecutor newKeyExecutor(ServiceContext service) {
+    KeyExecutor executor =
+        new KeyExecutor(
+            environment.dispatchers().newServiceExecutor(),
+            environment.ticker(),
+            environment.sweeper()::armed);
+    keyExecutors.add(executor);
+    var unused =
+        service
+            .lifecycle()
+            .whenStopped()
+            .thenRun(
+                () -> {
+                  keyExecutors.remove(executor);
+                  executor.check();
+                });
+    return executor;
+  }
+
+  /** Runs the periodic check of each keyed service's executor. */
+  public void checkKeyExecutors() {
+    keyExecutors.forEach(KeyExecutor::check);
   }
 
   /**

@@ -13,14 +13,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.UnhandledMessage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -38,6 +39,8 @@ final class ServiceSupervisor<C> {
   sealed interface Command {}
 
   private record Spawn(int instance) implements Command {}
+
+  private record SpawnStandIn(int instance) implements Command, DeadLetterSuppression {}
 
   private record Undelivered(String actorName, Object message) implements Command {}
 
@@ -59,8 +62,9 @@ final class ServiceSupervisor<C> {
   private final TimerScheduler<Command> timers;
   private final ServiceContext service;
   private final List<Instance<C>> instances;
-  private final Function<Instance<C>, Behavior<RunToken>> behaviorFactory;
-  private final DispatcherSelector dispatcher;
+  private final InstanceBehaviors<C> behaviors;
+  private final Props props;
+  private final StandIns<C> standIns;
   private final Map<ActorRef<?>, Incarnation<C>> actors = new HashMap<>();
   private final Map<Integer, RestartBackoff> backoffs = new HashMap<>();
   private boolean stopping;
@@ -69,25 +73,24 @@ final class ServiceSupervisor<C> {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ServedService<C> served,
-      Function<Instance<C>, Behavior<RunToken>> behaviorFactory,
+      InstanceBehaviors<C> behaviors,
       DispatcherSelector dispatcher) {
     this.context = context;
     this.timers = timers;
     this.service = served.context();
     this.instances = served.instances();
-    this.behaviorFactory = behaviorFactory;
-    this.dispatcher = dispatcher;
+    this.behaviors = behaviors;
+    this.props = dispatcher.withMailboxFromConfig(ServiceMailbox.PATH);
+    this.standIns = new StandIns<>(context, behaviors, props);
   }
 
   static <C> Behavior<Command> create(
-      ServedService<C> served,
-      Function<Instance<C>, Behavior<RunToken>> behaviorFactory,
-      DispatcherSelector dispatcher) {
+      ServedService<C> served, InstanceBehaviors<C> behaviors, DispatcherSelector dispatcher) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new ServiceSupervisor<>(context, timers, served, behaviorFactory, dispatcher)
+                    new ServiceSupervisor<>(context, timers, served, behaviors, dispatcher)
                         .start()));
   }
 
@@ -101,9 +104,13 @@ final class ServiceSupervisor<C> {
     ActorRef<Command> self = context.getSelf();
     LateMessageRouter.spawn(
         context, service, (name, late) -> self.tell(new Undelivered(name, late)));
-    instances.forEach(this::spawn);
+    for (Instance<C> instance : instances) {
+      instance.actors().setSpawner(() -> self.tell(new SpawnStandIn(instance.id())));
+      spawn(instance);
+    }
     return Behaviors.receive(Command.class)
         .onMessage(Spawn.class, this::onSpawn)
+        .onMessage(SpawnStandIn.class, this::onSpawnStandIn)
         .onMessage(Unhandled.class, this::onUnhandled)
         .onMessage(Undelivered.class, this::onUndelivered)
         .onMessageEquals(Stop.NOW, this::onStop)
@@ -120,7 +127,7 @@ final class ServiceSupervisor<C> {
       return;
     }
     ActorRef<RunToken> actor =
-        context.spawn(behaviorFactory.apply(instance), Integer.toString(instance.id()), dispatcher);
+        context.spawn(behaviors.own(instance), Integer.toString(instance.id()), props);
     context.watch(actor);
     actors.put(actor, new Incarnation<>(instance, service.host().ticker().nowNanos()));
   }
@@ -128,6 +135,13 @@ final class ServiceSupervisor<C> {
   private Behavior<Command> onSpawn(Spawn spawn) {
     if (!stopping) {
       spawn(instances.get(spawn.instance()));
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onSpawnStandIn(SpawnStandIn spawn) {
+    if (!stopping) {
+      standIns.spawn(instances.get(spawn.instance()));
     }
     return Behaviors.same();
   }
@@ -152,13 +166,20 @@ final class ServiceSupervisor<C> {
         actor.unsafeUpcast().tell(undelivered.message());
       }
     }
+    for (Instance<C> instance : instances) {
+      ActorRef<RunToken> current = instance.actors().current();
+      if (!stopping && current != null && StandIns.isStandInOf(undelivered.actorName(), instance)) {
+        current.unsafeUpcast().tell(undelivered.message());
+      }
+    }
     return Behaviors.same();
   }
 
   private Behavior<Command> onStop() {
     stopping = true;
     actors.keySet().forEach(context::stop);
-    return actors.isEmpty() ? Behaviors.stopped() : Behaviors.same();
+    standIns.stopAll();
+    return actors.isEmpty() && standIns.isEmpty() ? Behaviors.stopped() : Behaviors.same();
   }
 
   private Behavior<Command> onFailed(ChildFailed failure) {
@@ -172,6 +193,9 @@ final class ServiceSupervisor<C> {
   }
 
   private Behavior<Command> onTerminated(Terminated signal, Refusal refusal, Throwable cause) {
+    if (standIns.onTerminated(signal.getRef())) {
+      return stopping ? onStop() : Behaviors.same();
+    }
     Incarnation<C> incarnation = actors.remove(signal.getRef());
     if (incarnation == null) {
       return Behaviors.same();

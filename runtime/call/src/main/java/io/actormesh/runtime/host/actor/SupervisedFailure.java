@@ -5,7 +5,6 @@ import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -39,13 +38,7 @@ record SupervisedFailure(Throwable thrown, Object trigger, boolean restarted) {
    * @param causedByCall whether the actor was handling the message of a new call
    */
   void failEarlierCalls(ServiceInterceptor<?> actor, Refusal refusal, boolean causedByCall) {
-    List<HostedCall<?>> open = new ArrayList<>();
-    actor.instance.forEachCall(
-        call -> {
-          if (call.isAwaitingReplyFrom(actor)) {
-            open.add(call);
-          }
-        });
+    List<HostedCall<?>> open = actor.openCalls();
     Set<ReplyRef> carried = causedByCall ? Set.of() : ReplyRefs.nestedIn(trigger);
     // Pekko does not expose which unstashed message failed, so it can be that of any earlier call.
     boolean suspected =

@@ -1,9 +1,12 @@
 package io.actormesh.runtime.host.dispatch;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.dispatch.Dispatcher;
+import org.apache.pekko.dispatch.DispatcherConfigurator;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.Dispatchers;
 import org.apache.pekko.dispatch.ExecutorServiceFactoryProvider;
@@ -36,13 +39,26 @@ final class ExecutorDispatcherConfigurator extends MessageDispatcherConfigurator
    */
   static ExecutorDispatcherConfigurator of(
       Dispatchers dispatchers, String path, String id, BorrowedExecutor executor) {
-    Config config =
-        dispatchers
-            .settings()
-            .config()
-            .getConfig(path)
-            .withFallback(dispatchers.defaultDispatcherConfig());
-    return new ExecutorDispatcherConfigurator(config, dispatchers.prerequisites(), id, executor);
+    return new ExecutorDispatcherConfigurator(
+        configAt(dispatchers, path), dispatchers.prerequisites(), id, executor);
+  }
+
+  /** Creates the executor that the dispatcher settings at the given path specify. */
+  static ExecutorService newExecutor(Dispatchers dispatchers, String path) {
+    DispatcherPrerequisites prerequisites = dispatchers.prerequisites();
+    return new DispatcherConfigurator(configAt(dispatchers, path), prerequisites)
+        .configureExecutor()
+        .createExecutorServiceFactory(path, prerequisites.threadFactory())
+        .createExecutorService();
+  }
+
+  private static Config configAt(Dispatchers dispatchers, String path) {
+    return dispatchers
+        .settings()
+        .config()
+        .getConfig(path)
+        .withValue("id", ConfigValueFactory.fromAnyRef(path))
+        .withFallback(dispatchers.defaultDispatcherConfig());
   }
 
   private static FiniteDuration finite(Duration duration) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -47,10 +48,11 @@ public final class HostDispatchers implements AutoCloseable {
 
   private final Dispatchers dispatchers;
   private final MonitoredLoops monitoredLoops;
-  private final Executor pool;
+  private final ExecutorService pool;
+  private final AtomicInteger replacedThreads = new AtomicInteger();
   private final Map<String, LoopExecutor> loopExecutors = new ConcurrentHashMap<>();
   private final Map<String, BlockingPool> blockingPools = new ConcurrentHashMap<>();
-  private final ThreadOccupancy occupancy = new ThreadOccupancy();
+  private final HandlerWatchdog watchdog;
   private final int instanceNumber = INSTANCE_COUNTER.incrementAndGet();
 
   /**
@@ -71,7 +73,13 @@ public final class HostDispatchers implements AutoCloseable {
       Ticker ticker,
       Duration blockingThreshold) {
     this.dispatchers = Adapter.toClassic(system).dispatchers();
-    this.pool = system.dispatchers().lookup(DispatcherSelector.fromConfig(POOL));
+    this.pool = ExecutorDispatcherConfigurator.newExecutor(dispatchers, POOL);
+    var unusedTermination = system.getWhenTerminated().thenRun(pool::shutdown);
+    // Streams look up the dispatcher by its path, and must get the same threads.
+    boolean unused =
+        dispatchers.registerConfigurator(
+            POOL, ExecutorDispatcherConfigurator.of(dispatchers, POOL, POOL, newLane()));
+    this.watchdog = new HandlerWatchdog(ticker);
     this.monitoredLoops = new MonitoredLoops(loops, ticker, blockingThreshold);
   }
 
@@ -86,15 +94,19 @@ public final class HostDispatchers implements AutoCloseable {
       String service, ServicePolicy policy, @Nullable KeyExecutor keyExecutor) {
     return DispatcherSelector.fromConfig(
         switch (policy.execution()) {
-          case DISPATCHER -> keyExecutor == null ? POOL : register(POOL, service, keyExecutor);
+          case DISPATCHER -> register(POOL, service, keyExecutor == null ? newLane() : keyExecutor);
           case EVENT_LOOP -> loopDispatcher(service);
           case BLOCKING -> blockingDispatcher(service, policy.blockingThreads());
         });
   }
 
-  /** Returns the thread pool that services share. */
-  public Executor pool() {
-    return pool;
+  /** Returns an executor on the shared pool, with one service's share of the spare threads. */
+  public Executor newServiceExecutor() {
+    return newLane();
+  }
+
+  private PoolLane newLane() {
+    return new PoolLane(pool, replacedThreads);
   }
 
   /** Returns the threads on which a service currently runs. */
@@ -121,13 +133,13 @@ public final class HostDispatchers implements AutoCloseable {
     return List.copyOf(blockingPools.values());
   }
 
-  public ThreadOccupancy occupancy() {
-    return occupancy;
+  public HandlerWatchdog watchdog() {
+    return watchdog;
   }
 
   /** Returns the number of threads of the shared pool that each service currently occupies. */
   public Map<String, Integer> sharedPoolOccupants() {
-    Map<String, Integer> threads = occupancy.sample();
+    Map<String, Integer> threads = watchdog.threadsByService();
     threads.keySet().removeIf(name -> placement(name).execution() != ExecutionModel.DISPATCHER);
     return threads;
   }
@@ -153,7 +165,7 @@ public final class HostDispatchers implements AutoCloseable {
       throw new IllegalStateException(
           "Service " + service + " has execution = event-loop, but this node has no event loops");
     }
-    LoopExecutor executor = new LoopExecutor(service, monitoredLoops, pool);
+    LoopExecutor executor = new LoopExecutor(service, monitoredLoops, newLane());
     loopExecutors.put(service, executor);
     monitoredLoops.startMonitoring();
     return register(LOOP, service, executor);

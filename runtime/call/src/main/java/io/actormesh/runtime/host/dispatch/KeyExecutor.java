@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the actors of keyed services on the shared pool, batching many actors into one pool task.
+ * Runs the actors of a keyed service on the shared pool, batching many actors into one pool task.
  * Otherwise the pool would need a task and a thread wake-up for each actor, which costs more than a
  * short handler.
  *
@@ -168,9 +168,6 @@ public final class KeyExecutor extends BorrowedExecutor {
         submitIfNeeded();
         actor.run();
         elapsedNanos = ticker.nowNanos() - startNanos;
-      }
-      if (elapsedNanos >= TIME_SLICE_NANOS) {
-        PoolSubmissions.adopt();
       }
       if (actorCount > 0) {
         meanNanos = (meanNanos * MEAN_WINDOW_SIZE + elapsedNanos) / (MEAN_WINDOW_SIZE + actorCount);

@@ -4,8 +4,8 @@ import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.PayloadCodec;
+import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
-import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.telemetry.HostObserver;
 import io.actormesh.runtime.tracing.Tracing;
@@ -23,7 +23,7 @@ public record HostEnvironment(
     Ticker ticker,
     DeadlineSweeper sweeper,
     HostDispatchers dispatchers,
-    ThreadOccupancy occupancy,
+    HandlerWatchdog watchdog,
     HostStreams streams,
     HostObserver observer,
     Function<String, Optional<PayloadCodec>> codecs,

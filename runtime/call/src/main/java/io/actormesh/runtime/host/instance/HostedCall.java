@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.instance;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.host.instance.ReplySender.SendResult;
 import io.actormesh.runtime.host.refusal.RelayedFailures;
 import io.actormesh.runtime.link.InboundCall;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This class implements {@link Runnable} so that it can serve as the callback for cancellation
  * by the caller.
  */
-public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
+public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, RequestOrigin {
 
   private static final VarHandle STATE;
 
@@ -129,8 +130,14 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
   }
 
   /** Returns the call context, which is available only after the call has started. */
+  @Override
   public CallContext context() {
     return requireNonNull(context);
+  }
+
+  @Override
+  public boolean isAwaited() {
+    return state == CallState.STARTED && !oneWay() && !isExpired(instance.nowNanos());
   }
 
   /** Returns the start time, which is valid only after the call has started. */
@@ -147,6 +154,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable {
   }
 
   /** Returns the server span, or null if this call is not traced. */
+  @Override
   public @Nullable MeshSpan span() {
     return span;
   }

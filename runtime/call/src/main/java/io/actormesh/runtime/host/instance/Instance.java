@@ -2,7 +2,7 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
-import io.actormesh.runtime.host.dispatch.ThreadOccupancy;
+import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.Lifecycle;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
@@ -49,8 +49,7 @@ public final class Instance<C> {
   private final RunningCalls<C> running;
   private final InstanceScheduler<C> scheduler;
   private final InstanceLifecycle<C> lifecycle;
-  private final ThreadOccupancy occupancy;
-  private final int serviceId;
+  private final InstanceActors actors;
 
   /**
    * Whether this instance reports the service's own thread pool. Only the first does, so that sums
@@ -59,7 +58,7 @@ public final class Instance<C> {
   private final boolean reportsPool;
 
   /** The number of entities in memory. */
-  private volatile int actors;
+  private volatile int entities;
 
   public Instance(int id, ServiceContext service) {
     this.id = id;
@@ -73,20 +72,37 @@ public final class Instance<C> {
     streams = new InstanceStreams(service, observer);
     load = new InstanceLoad(service);
     tokens = new TokenIssuer(service, load);
+    actors = new InstanceActors(id, service, load, tokens, openCalls);
     admission = new InstanceAdmission<>(service, load, observer, queue);
     running = new RunningCalls<>(service, load, queue, admission);
     scheduler =
         new InstanceScheduler<>(
-            service, observer, queue, openCalls, load, tokens, admission, running);
-    lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens);
-    occupancy = service.host().occupancy();
-    serviceId = occupancy.idOf(service.name());
+            service, observer, queue, openCalls, load, tokens, actors, admission, running);
+    lifecycle = new InstanceLifecycle<>(id, service, observer, openCalls, tokens, actors);
     reportsPool = id == 0 && service.policy().execution() == ExecutionModel.BLOCKING;
   }
 
-  /** Records that the current thread runs an actor of this instance until it leaves the slot. */
-  public ThreadOccupancy.Slot occupyThread() {
-    return occupancy.enter(serviceId);
+  public HandlerWatchdog watchdog() {
+    return service.host().watchdog();
+  }
+
+  public InstanceActors actors() {
+    return actors;
+  }
+
+  /** Returns the currently effective policy. */
+  public ServicePolicy policy() {
+    return service.policy();
+  }
+
+  /** Returns whether the service is keyed or a singleton, and so runs only under a lease. */
+  public boolean isLeased() {
+    return service.leased();
+  }
+
+  /** Returns whether any call has started and has not finished. */
+  public boolean hasRunningCalls() {
+    return load.running() > 0;
   }
 
   public InstanceScheduler<C> scheduler() {
@@ -139,7 +155,7 @@ public final class Instance<C> {
 
   /** Sets the number of entities in memory. */
   public void setActorCount(int count) {
-    actors = count;
+    entities = count;
   }
 
   /** Returns whether this node currently holds the lease to run the service. */
@@ -241,9 +257,11 @@ public final class Instance<C> {
     if (service.draining()) {
       return RefusalMessages.draining(service.name());
     }
-    return isReady()
-        ? service.suspension()
-        : RefusalMessages.instanceUnavailable(service.name(), id);
+    if (!isReady()) {
+      return RefusalMessages.instanceUnavailable(service.name(), id);
+    }
+    Refusal suspension = service.suspension();
+    return suspension == null ? actors.checkStuck() : suspension;
   }
 
   /** Releases the resources of a call that left the queue without running. */
@@ -315,7 +333,7 @@ public final class Instance<C> {
         service.policy().throttle().shadow() ? 0 : queue.cut(),
         limits(),
         hardLimits(),
-        actors);
+        entities);
   }
 
   private List<HardLimitUsage> hardLimits() {

@@ -30,6 +30,7 @@ public final class InstanceLifecycle<C> {
   private final InstanceObserver observer;
   private final InstanceCalls<C> openCalls;
   private final TokenIssuer tokens;
+  private final InstanceActors actors;
   private final AtomicReference<Lifecycle> state = new AtomicReference<>(Lifecycle.STARTING);
   private final AtomicLong restarts = new AtomicLong();
   private volatile boolean registered;
@@ -43,12 +44,14 @@ public final class InstanceLifecycle<C> {
       ServiceContext service,
       InstanceObserver observer,
       InstanceCalls<C> openCalls,
-      TokenIssuer tokens) {
+      TokenIssuer tokens,
+      InstanceActors actors) {
     this.id = id;
     this.service = service;
     this.observer = observer;
     this.openCalls = openCalls;
     this.tokens = tokens;
+    this.actors = actors;
   }
 
   Lifecycle state() {
@@ -60,9 +63,14 @@ public final class InstanceLifecycle<C> {
   }
 
   /** Records that the instance's actor has started and can receive run tokens. */
-  public synchronized void onActorStarted(ActorRef<RunToken> actor) {
+  public void onActorStarted(ActorRef<RunToken> actor) {
+    onActorStarted(new InstanceActor(actor));
+  }
+
+  /** Records that the instance's actor, which counts its own tokens, has started. */
+  public synchronized void onActorStarted(InstanceActor actor) {
     replacingSinceNanos = null;
-    tokens.open(actor);
+    actors.setOwn(actor);
     Lifecycle previous =
         state.getAndUpdate(current -> current == Lifecycle.STOPPED ? current : Lifecycle.READY);
     if (previous != Lifecycle.STOPPED && previous != Lifecycle.READY) {
@@ -81,7 +89,7 @@ public final class InstanceLifecycle<C> {
    */
   public void onActorStopping() {
     if (state.compareAndSet(Lifecycle.READY, Lifecycle.REPLACING)) {
-      tokens.close();
+      actors.setOwn(null);
       publish(service.draining() ? InstanceChange.State.GONE : InstanceChange.State.REPLACED);
     } else {
       state.compareAndSet(Lifecycle.STARTING, Lifecycle.REPLACING);
@@ -103,7 +111,7 @@ public final class InstanceLifecycle<C> {
    * and keeps its calls, so its callers do not notice the replacement.
    */
   public void onReplacementStarted() {
-    tokens.close();
+    actors.setOwn(null);
     replaceable.set(true);
     replacingSinceNanos = service.host().ticker().nowNanos();
   }
@@ -153,7 +161,7 @@ public final class InstanceLifecycle<C> {
    */
   public int onStopped(Refusal refusal) {
     state.set(Lifecycle.STOPPED);
-    tokens.close();
+    actors.setOwn(null);
     publish(InstanceChange.State.GONE);
     failStarted(refusal);
     openCalls.rejectQueued(RefusalMessages.draining(service.name()));

@@ -71,14 +71,9 @@ final class InstanceLoad {
     lastQueueTimeNanos = nanos;
   }
 
-  /**
-   * Records that the actor has just finished handling a call, and returns the run time in
-   * nanoseconds.
-   */
-  long recordRunTime(long startedNanos) {
-    long now = nowNanos();
-    utilization.recordBusyInterval(startedNanos, now);
-    return now - startedNanos;
+  /** Records that the actor has just finished handling a call. */
+  void recordRunTime(long startedNanos, long nanos) {
+    utilization.recordBusyInterval(startedNanos, startedNanos + nanos);
   }
 
   /** Updates the arrival time of the oldest queued call with the result of a deadline sweep. */

@@ -1,26 +1,21 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.host.dispatch.PoolSubmissions;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.telemetry.HostObserver.InstanceObserver;
 import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.queue.AdmissionQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the next queued call of an instance and starts it, and expires calls whose deadline has
- * passed. Only the actor's thread may use this class, except that the sweeper's thread calls {@link
- * #sweep}.
+ * passed. This class is thread-safe. Its lock admits one consumer of the queue at a time, and is
+ * uncontended unless the instance has stand-ins.
  */
 public final class InstanceScheduler<C> {
-
-  /** The run time after which the actor lets the waiting tasks of its thread pool go first. */
-  private static final long TIME_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final ServiceContext service;
   private final InstanceObserver observer;
@@ -28,10 +23,10 @@ public final class InstanceScheduler<C> {
   private final InstanceCalls<C> openCalls;
   private final InstanceLoad load;
   private final TokenIssuer tokens;
+  private final InstanceActors actors;
   private final InstanceAdmission<C> admission;
   private final RunningCalls<C> running;
   private final AtomicLong unanswered = new AtomicLong();
-  private long busyNanos;
 
   InstanceScheduler(
       ServiceContext service,
@@ -40,6 +35,7 @@ public final class InstanceScheduler<C> {
       InstanceCalls<C> openCalls,
       InstanceLoad load,
       TokenIssuer tokens,
+      InstanceActors actors,
       InstanceAdmission<C> admission,
       RunningCalls<C> running) {
     this.running = running;
@@ -49,6 +45,7 @@ public final class InstanceScheduler<C> {
     this.openCalls = openCalls;
     this.load = load;
     this.tokens = tokens;
+    this.actors = actors;
     this.admission = admission;
   }
 
@@ -80,7 +77,7 @@ public final class InstanceScheduler<C> {
     return load.queued() == 0 ? null : claimNext();
   }
 
-  private @Nullable HostedCall<C> claimNext() {
+  private synchronized @Nullable HostedCall<C> claimNext() {
     return load.freePermits() > 0 ? startNext(nowNanos()) : null;
   }
 
@@ -168,10 +165,20 @@ public final class InstanceScheduler<C> {
    *
    * @param call the call that ran for the token, or null if there is no run time to record
    */
-  public void onTokenProcessed(@Nullable HostedCall<C> call) {
+  public void onTokenProcessed(@Nullable HostedCall<C> call, InstanceActor actor) {
     if (call != null) {
-      window().recordRunTime(recordRunTime(call), 1);
+      synchronized (this) {
+        long nanos = nowNanos() - call.startedNanos();
+        if (actors.recordRunTime(actor, nanos)) {
+          window().recordRunTime(recordRunTime(call, nanos), 1);
+        }
+      }
     }
+    onTokenProcessed();
+  }
+
+  /** Records that the actor has processed a run token, and has recorded its run times itself. */
+  public void onTokenProcessed() {
     if (window().isOpen() && tokens.runnableCalls() == 0) {
       window().close();
     }
@@ -182,13 +189,12 @@ public final class InstanceScheduler<C> {
    * Records that the actor has finished handling a call, and returns the run time in nanoseconds.
    */
   public long recordRunTime(HostedCall<C> call) {
-    long nanos = load.recordRunTime(call.startedNanos());
+    return recordRunTime(call, nowNanos() - call.startedNanos());
+  }
+
+  private long recordRunTime(HostedCall<C> call, long nanos) {
+    load.recordRunTime(call.startedNanos(), nanos);
     queue.recordRunTime(call, nanos);
-    busyNanos += nanos;
-    if (busyNanos > TIME_SLICE_NANOS) {
-      busyNanos = 0;
-      PoolSubmissions.adopt();
-    }
     return nanos;
   }
 
@@ -201,6 +207,7 @@ public final class InstanceScheduler<C> {
       window().close();
       return false;
     }
+    actors.update();
     tokens.resume();
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> rejectIfLate(call, now));
     openCalls.forEach(sweep);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ServiceContext {
+  /** The lease check of a stateless service, which may always run. */
+  public static final BooleanSupplier NO_LEASE = () -> true;
 
   private final String name;
   private final String schema;
@@ -37,7 +39,7 @@ public final class ServiceContext {
       PublishedPolicy policy,
       HostEnvironment host,
       ServiceLifecycle lifecycle) {
-    this(name, schema, policy, host, lifecycle, () -> true, false);
+    this(name, schema, policy, host, lifecycle, NO_LEASE, false);
   }
 
   /**
@@ -98,6 +100,11 @@ public final class ServiceContext {
 
   public void drain() {
     draining = true;
+  }
+
+  /** Returns whether the service is keyed or a singleton, and so runs only under a lease. */
+  public boolean leased() {
+    return !NO_LEASE.equals(leaseCheck);
   }
 
   public boolean keyed() {

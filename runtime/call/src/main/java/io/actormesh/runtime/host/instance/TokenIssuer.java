@@ -3,7 +3,6 @@ package io.actormesh.runtime.host.instance;
 import io.actormesh.runtime.link.BatchWindow;
 import io.actormesh.runtime.link.DeferredWakeUps;
 import io.actormesh.runtime.policy.ExecutionModel;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ final class TokenIssuer {
   private final InstanceLoad load;
   private final BatchWindow window = new BatchWindow(() -> {});
   private final Runnable issueBurst = this::issueBurst;
-  private volatile @Nullable RunTokens tokens;
+  private volatile @Nullable InstanceActor target;
   private volatile boolean paused;
 
   TokenIssuer(ServiceContext service, InstanceLoad load) {
@@ -24,19 +23,23 @@ final class TokenIssuer {
     this.load = load;
   }
 
-  /** Directs all subsequent tokens to the given actor. */
-  void open(ActorRef<RunToken> actor) {
-    tokens = new RunTokens(actor);
+  /** Directs all subsequent tokens to the given actor. No tokens are issued while it is null. */
+  void direct(@Nullable InstanceActor actor) {
+    target = actor;
   }
 
-  /** Stops issuing tokens until the next {@link #open}. */
-  void close() {
-    tokens = null;
+  @Nullable InstanceActor target() {
+    return target;
+  }
+
+  private @Nullable RunTokens tokens() {
+    InstanceActor actor = target;
+    return actor == null ? null : actor.tokens;
   }
 
   /** Records that the actor has taken a token from its mailbox. */
   void onReceived() {
-    RunTokens current = tokens;
+    RunTokens current = tokens();
     if (current != null) {
       current.onReceived();
     }
@@ -71,7 +74,7 @@ final class TokenIssuer {
   }
 
   private void issueMissing(int calls) {
-    RunTokens current = tokens;
+    RunTokens current = tokens();
     for (int missing = current == null ? 0 : calls - current.outstanding();
         missing > 0;
         missing--) {
@@ -86,16 +89,16 @@ final class TokenIssuer {
 
   /** Issues one token if more calls can run than there are outstanding tokens. */
   void issue() {
-    RunTokens current = tokens;
+    RunTokens current = tokens();
     if (current == null) {
       return;
     }
     int runnable = runnableCalls();
     // The parent actor of a keyed service claims many calls per token, so one token is sufficient.
-    int target = service.keyed() ? Math.min(1, runnable) : runnable;
+    int wanted = service.keyed() ? Math.min(1, runnable) : runnable;
     // The lease is checked last, because that check reads the clock.
-    if (current.outstanding() < target && checkLease()) {
-      current.issue(target);
+    if (current.outstanding() < wanted && checkLease()) {
+      current.issue(wanted);
     }
   }
 
@@ -106,7 +109,7 @@ final class TokenIssuer {
    */
   void resume() {
     window.close();
-    RunTokens current = tokens;
+    RunTokens current = tokens();
     if (paused || (current != null && current.outstanding() == 0)) {
       issue();
     }

@@ -1,0 +1,22 @@
+package io.actormesh.runtime.context;
+
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.tracing.MeshSpan;
+import org.jspecify.annotations.Nullable;
+
+/** A request for which work runs. Implementations are thread-safe. */
+public interface RequestOrigin {
+  CallContext context();
+
+  /**
+   * Returns whether the caller is known to be still waiting, so that its deadline still applies.
+   */
+  default boolean isAwaited() {
+    return false;
+  }
+
+  /** Returns the span of the request, or null if it is not traced. */
+  default @Nullable MeshSpan span() {
+    return null;
+  }
+}

@@ -1,0 +1,49 @@
+package io.actormesh.runtime.context;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of a {@code context.ask} together with the asking handler's scope. Pekko passes the
+ * outcome to the actor through threads and futures of its own, so the scope can travel only in the
+ * value. The actor's mailbox separates the two again, before the application sees the outcome.
+ *
+ * <p>It is an exception, so that it can take the place of a failure as well as of a reply.
+ */
+public final class ScopedOutcome extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final transient WorkScope scope;
+  private final transient Object outcome;
+
+  /**
+   * Creates the envelope of an outcome.
+   *
+   * @param outcome the reply, or the exception if this object is used as a failure
+   */
+  public ScopedOutcome(WorkScope scope, Object outcome) {
+    super(null, null, false, false);
+    this.scope = scope;
+    this.outcome = outcome;
+  }
+
+  /**
+   * Returns the scope of the current request if the thread is in the {@code context.ask} of a
+   * service's actor, or else null.
+   */
+  public static @Nullable WorkScope askingScope() {
+    WorkScope scope = WorkScope.current();
+    // Within a scope, only a service's actor can use an actor context.
+    if (scope == null || scope.origin() == null || !ScopeStack.isInContextAsk()) {
+      return null;
+    }
+    return WorkScope.capture();
+  }
+
+  public WorkScope scope() {
+    return scope;
+  }
+
+  public Object outcome() {
+    return outcome;
+  }
+}

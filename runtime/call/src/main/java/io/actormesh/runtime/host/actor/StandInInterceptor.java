@@ -1,0 +1,84 @@
+package io.actormesh.runtime.host.actor;
+
+import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.InstanceActor;
+import io.actormesh.runtime.host.instance.InstanceActors;
+import io.actormesh.runtime.host.refusal.RefusalMessages;
+import java.time.Duration;
+import org.apache.pekko.actor.DeadLetterSuppression;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Runs calls in a stand-in for a blocked actor; see {@link InstanceActors}. A stand-in affects only
+ * its own calls when it stops. It stops by itself after a minute without a call.
+ */
+final class StandInInterceptor<C> extends CallInterceptor<C> {
+  private enum Idle implements DeadLetterSuppression {
+    CHECK
+  }
+
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+
+  private boolean used;
+
+  StandInInterceptor(Instance<C> instance) {
+    super(instance);
+  }
+
+  @Override
+  void onStarted(InstanceActor actor, ActorContext<?> context) {
+    instance.actors().onStandInStarted(actor);
+    scheduleIdleCheck(context);
+  }
+
+  private static void scheduleIdleCheck(ActorContext<?> context) {
+    context.scheduleOnce(IDLE_TIMEOUT, context.getSelf().unsafeUpcast(), Idle.CHECK);
+  }
+
+  @Override
+  protected Behavior<C> runCall(
+      Object token, TypedActorContext<?> context, ReceiveTarget<C> target) {
+    used = true;
+    return super.runCall(token, context, target);
+  }
+
+  @Override
+  protected Behavior<C> receiveOther(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
+    if (message != Idle.CHECK) {
+      return super.receiveOther(context, message, target);
+    }
+    // A reply stream may depend on the actor that created it.
+    boolean idle = !used && openCalls().isEmpty() && instance.streams().openCount() == 0;
+    if (idle && instance.actors().tryRetire(actor())) {
+      return Behaviors.stopped();
+    }
+    used = false;
+    scheduleIdleCheck(context.asJava());
+    return Behaviors.same();
+  }
+
+  @Override
+  void onStopping() {
+    instance.actors().removeStandIn(actor());
+  }
+
+  @Override
+  protected void onReplaceable() {
+    onStopping();
+  }
+
+  @Override
+  protected void onStopped() {
+    if (!hasStarted()) {
+      return;
+    }
+    onStopping();
+    if (!isReplaceable()) {
+      failOpenCalls(RefusalMessages.stopped());
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.actormesh.runtime.host.actor;
+
+import io.actormesh.runtime.host.instance.Instance;
+import io.actormesh.runtime.host.instance.RunToken;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The stand-in actors among the children of a service's supervisor. Used only by that actor. */
+final class StandIns<C> {
+  private static final String INFIX = "-stand-in-";
+
+  private final ActorContext<?> supervisor;
+  private final InstanceBehaviors<C> behaviors;
+  private final Props props;
+  private final Map<ActorRef<?>, StandInInterceptor<C>> actors = new HashMap<>();
+  private long sequence;
+
+  StandIns(ActorContext<?> supervisor, InstanceBehaviors<C> behaviors, Props props) {
+    this.supervisor = supervisor;
+    this.behaviors = behaviors;
+    this.props = props;
+  }
+
+  /** Returns whether an actor's name is that of a stand-in for the given instance. */
+  static boolean isStandInOf(String actorName, Instance<?> instance) {
+    return actorName.startsWith(instance.id() + INFIX);
+  }
+
+  void spawn(Instance<C> instance) {
+    StandInInterceptor<C> interceptor = new StandInInterceptor<>(instance);
+    ActorRef<RunToken> actor =
+        supervisor.spawn(behaviors.standIn(interceptor), instance.id() + INFIX + ++sequence, props);
+    supervisor.watch(actor);
+    actors.put(actor, interceptor);
+  }
+
+  /** Forgets a terminated actor, and returns whether it was a stand-in. */
+  boolean onTerminated(ActorRef<?> actor) {
+    StandInInterceptor<C> interceptor = actors.remove(actor);
+    if (interceptor == null) {
+      return false;
+    }
+    if (interceptor.hasStarted()) {
+      interceptor.instance.actors().removeStandIn(interceptor.actor());
+    } else {
+      interceptor.instance.actors().onStandInFailedToStart();
+    }
+    return true;
+  }
+
+  void stopAll() {
+    actors.keySet().forEach(supervisor::stop);
+  }
+
+  boolean isEmpty() {
+    return actors.isEmpty();
+  }
+}
