@@ -6,6 +6,8 @@ import org.jetbrains.annotations.ApiStatus;
  * The limits of a {@link ServicePolicy.Throttle} that are set to {@code auto}. Such a limit always
  * keeps a reserve for other callers, whereas a sole caller gets all of a configured limit.
  *
+ * @param instances whether the number of instances is {@code auto}, so that the single instance may
+ *     have stand-ins before it is stuck
  * @hidden
  */
 @ApiStatus.Internal
@@ -15,4 +17,5 @@ public record AutoLimits(
     boolean queue,
     boolean queueBytes,
     boolean instanceStreams,
-    boolean movingCalls) {}
+    boolean movingCalls,
+    boolean instances) {}

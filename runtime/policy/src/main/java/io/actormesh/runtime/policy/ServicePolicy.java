@@ -241,7 +241,8 @@ public record ServicePolicy(
               queue == DefaultLimits.JVM.calls(),
               queueBytes == DefaultLimits.JVM.callBytes(),
               instanceStreams == DefaultLimits.INSTANCE_STREAMS,
-              movingCalls == DefaultLimits.JVM.movingCalls()));
+              movingCalls == DefaultLimits.JVM.movingCalls(),
+              true));
     }
 
     /**

@@ -90,7 +90,7 @@ final class SettingsLayer {
         service,
         get(PolicyKeys.CODEC),
         get(PolicyKeys.EXECUTION),
-        get(PolicyKeys.INSTANCES),
+        get(PolicyKeys.INSTANCES).count(),
         Math.toIntExact(get(PolicyKeys.MAX_PAYLOAD)),
         BalanceKeys.of(this),
         EjectionKeys.of(this),

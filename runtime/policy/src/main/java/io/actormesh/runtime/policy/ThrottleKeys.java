@@ -140,6 +140,7 @@ final class ThrottleKeys {
             layer.get(QUEUE).auto(),
             layer.get(QUEUE_BYTES).auto(),
             layer.get(INSTANCE_STREAMS).auto(),
-            layer.get(MOVING_CALLS).auto()));
+            layer.get(MOVING_CALLS).auto(),
+            layer.get(PolicyKeys.INSTANCES).auto()));
   }
 }

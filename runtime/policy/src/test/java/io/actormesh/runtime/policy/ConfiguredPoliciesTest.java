@@ -93,9 +93,9 @@ class ConfiguredPoliciesTest {
                     defaults.movingCalls()));
 
     assertThat(policies.of("greeter").current().throttle().auto())
-        .isEqualTo(new AutoLimits(false, false, false, false, false, false));
+        .isEqualTo(new AutoLimits(false, false, false, false, false, false, true));
     assertThat(policies.of("other").current().throttle().auto())
-        .isEqualTo(new AutoLimits(true, true, true, true, true, true));
+        .isEqualTo(new AutoLimits(true, true, true, true, true, true, true));
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.ExecutionModel;
+import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * factory then continues with the same queue, until the handler returns. This class is thread-safe.
  */
 public final class InstanceActors {
-  static final int MAX_STAND_INS = 32;
+  private static final int MAX_STAND_INS = 32;
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(InstanceActors.class);
 
@@ -26,6 +27,9 @@ public final class InstanceActors {
 
   /** The wait after a stand-in has failed to start, because the next one probably will too. */
   private static final long START_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The time after which the factory is assumed to be blocked for the same reason. */
+  private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final int id;
   private final ServiceContext service;
@@ -44,6 +48,7 @@ public final class InstanceActors {
   private @Nullable InstanceActor own;
   private Runnable spawner = () -> {};
   private boolean starting;
+  private long startedNanos;
   private long notBeforeNanos;
   private boolean logged;
 
@@ -75,14 +80,19 @@ public final class InstanceActors {
 
   /** Passes over an actor whose handler has stalled. Runs at each sample of the watchdog. */
   public void onStillRunning(InstanceActor actor, RunningHandler handler) {
-    // A stand-in could be assigned to the blocked loop until the service has moved to the pool.
-    boolean onLoop = service.policy().execution() == ExecutionModel.EVENT_LOOP;
     long limit = standIns.isEmpty() ? threshold.nanos() : REPEATED_STALL_NANOS;
     if (!actor.isBlocked()
-        && (handler.isStuck() || (!onLoop && handler.sampleStalledNanos() >= limit))) {
+        && (handler.isStuck() || (replacesEarly() && handler.sampleStalledNanos() >= limit))) {
       actor.blockedBy = handler;
       anyBlocked = true;
     }
+  }
+
+  private boolean replacesEarly() {
+    ServicePolicy policy = service.policy();
+    // A stand-in could be assigned to the blocked loop until the service has moved to the pool.
+    return policy.execution() != ExecutionModel.EVENT_LOOP
+        && (policy.instances() > 1 || policy.throttle().auto().instances());
   }
 
   /**
@@ -137,22 +147,30 @@ public final class InstanceActors {
       tokens.issue();
       return null;
     }
-    boolean mayStart =
-        standIns.size() < MAX_STAND_INS && service.host().ticker().nowNanos() - notBeforeNanos >= 0;
-    if (mayStart && !starting && load.queued() > 0) {
-      starting = true;
-      logFirstStandIn(own.blockedBy);
-      spawner.run();
-    }
     boolean wasStuck = allStuck != null;
     boolean stuck =
-        (starting || !mayStart)
-            && own.isStuck()
-            && standIns.stream().allMatch(InstanceActor::isStuck)
-            && (!starting || load.queueAgeNanos() > START_BACKOFF_NANOS / 5 || wasStuck);
+        !expectStandIn(own) && own.isStuck() && standIns.stream().allMatch(InstanceActor::isStuck);
     allStuck =
         stuck ? RefusalMessages.unhealthy(service.name(), "instance " + id + " is stuck") : null;
     return wasStuck ? null : allStuck;
+  }
+
+  /** Starts a stand-in if calls are waiting, and returns whether one can be expected shortly. */
+  private boolean expectStandIn(InstanceActor blocked) {
+    long now = service.host().ticker().nowNanos();
+    if (starting) {
+      return now - startedNanos < START_TIMEOUT_NANOS;
+    }
+    if (standIns.size() >= MAX_STAND_INS || now - notBeforeNanos < 0) {
+      return false;
+    }
+    if (load.queued() > 0) {
+      starting = true;
+      startedNanos = now;
+      logFirstStandIn(blocked.blockedBy);
+      spawner.run();
+    }
+    return true;
   }
 
   private void logFirstStandIn(@Nullable RunningHandler handler) {

@@ -203,11 +203,11 @@ public final class InstanceScheduler<C> {
    * only by the sweeper's thread.
    */
   public boolean sweep(long now) {
+    actors.update();
     if (load.queued() == 0 && load.running() == 0) {
       window().close();
       return false;
     }
-    actors.update();
     tokens.resume();
     DeadlineSweep<C> sweep = new DeadlineSweep<>(now, unanswered, call -> rejectIfLate(call, now));
     openCalls.forEach(sweep);
