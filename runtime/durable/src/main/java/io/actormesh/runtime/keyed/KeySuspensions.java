@@ -19,6 +19,12 @@ final class KeySuspensions<C> {
   /** How long an actor may take to finish its calls before it is stopped anyway. */
   static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
+  /**
+   * The time after which the wait for an actor fails. It is shorter than the 15 s after which an
+   * entity operation times out, so that its caller learns the cause.
+   */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
   /** The callback that stops the actors of suspended keys. */
   interface Actors {
 
@@ -31,26 +37,26 @@ final class KeySuspensions<C> {
   }
 
   private static final class Suspension<C> {
-    final long deadlineNanos;
+    final long startNanos;
     final List<CompletableFuture<Done>> waitingForStop = new ArrayList<>();
     final ArrayDeque<Delivery<C>> calls = new ArrayDeque<>();
 
     /** The number of operations that have currently suspended this key. */
     int holders;
 
-    Suspension(long deadlineNanos) {
-      this.deadlineNanos = deadlineNanos;
+    Suspension(long startNanos) {
+      this.startNanos = startNanos;
     }
   }
 
   private final Map<String, Suspension<C>> byKey = new HashMap<>();
 
   /**
-   * Suspends a key until {@link #resume} is called. The future completes when the key has no actor.
+   * Suspends a key until {@link #resume} is called. The future completes when the key has no actor,
+   * and fails with a {@link StuckEntityException} if the actor does not stop.
    */
   void suspend(String key, CompletableFuture<Done> stopped, long nowNanos) {
-    Suspension<C> suspension =
-        byKey.computeIfAbsent(key, any -> new Suspension<>(nowNanos + GRACE_PERIOD.toNanos()));
+    Suspension<C> suspension = byKey.computeIfAbsent(key, any -> new Suspension<>(nowNanos));
     suspension.holders++;
     suspension.waitingForStop.add(stopped);
   }
@@ -85,14 +91,19 @@ final class KeySuspensions<C> {
 
   /**
    * Stops the actor of each suspended key once it has finished its calls or exceeded the grace
-   * period. Returns whether any suspended key still has an actor or calls.
+   * period. Returns whether any suspension is still waiting for an actor or calls.
    */
   boolean stopActors(Actors actors, long nowNanos) {
     boolean pending = false;
     for (Map.Entry<String, Suspension<C>> entry : byKey.entrySet()) {
       Suspension<C> suspension = entry.getValue();
-      if (actors.tryStop(entry.getKey(), nowNanos - suspension.deadlineNanos >= 0)) {
+      long elapsedNanos = nowNanos - suspension.startNanos;
+      if (actors.tryStop(entry.getKey(), elapsedNanos >= GRACE_PERIOD.toNanos())) {
         suspension.waitingForStop.forEach(stopped -> stopped.complete(Done.getInstance()));
+        suspension.waitingForStop.clear();
+      } else if (elapsedNanos >= STOP_TIMEOUT.toNanos()) {
+        suspension.waitingForStop.forEach(
+            stopped -> stopped.completeExceptionally(new StuckEntityException(STOP_TIMEOUT)));
         suspension.waitingForStop.clear();
       } else {
         pending = true;

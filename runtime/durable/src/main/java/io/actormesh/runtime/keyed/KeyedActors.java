@@ -548,7 +548,7 @@ public final class KeyedActors<C> {
     }
     ActorRef<KeyedMessage> self = context.getSelf();
     CompletableFuture<Done> stopped = new CompletableFuture<>();
-    var unused = stopped.thenRun(() -> self.tell(new Resume(actor.key)));
+    var unused = stopped.whenComplete((done, stuck) -> self.tell(new Resume(actor.key)));
     return onSuspend(new Suspend(actor.key, stopped));
   }
 
