@@ -24,6 +24,7 @@ public enum FindingCode {
   CERTIFICATES("CHECK-CERTIFICATES", "A certificate has expired or will expire soon."),
   VERSIONS("CHECK-VERSIONS", "Nodes run different versions of the application."),
   CLOCKS("CHECK-CLOCKS", "A node's clock is off by more than 1 s."),
+  HANDOFF("CHECK-HANDOFF", "An entity has not stopped within 5 s after its partition moved."),
   DRAINING("CHECK-DRAINING", "A node is leaving the mesh."),
   WARNING("CHECK-WARNING", "A node reports a warning.");
 

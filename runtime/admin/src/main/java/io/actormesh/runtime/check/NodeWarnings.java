@@ -7,6 +7,7 @@ final class NodeWarnings {
 
   private static final String LIMITS = "limits: ";
   private static final String ACCESS = "access: ";
+  private static final String HANDOFF = "handoff: ";
 
   private NodeWarnings() {}
 
@@ -36,6 +37,15 @@ final class NodeWarnings {
           node,
           warning.substring(ACCESS.length()),
           "Add the rule, unless the exemption is intended.");
+    }
+    if (warning.startsWith(HANDOFF)) {
+      return new MeshFinding(
+          FindingCode.HANDOFF,
+          Severity.WARNING,
+          node,
+          warning.substring(HANDOFF.length()),
+          "Find the blocked handler in a thread dump of the node. If it does not return, restart"
+              + " the node.");
     }
     return warning.startsWith(LIMITS)
         ? new MeshFinding(

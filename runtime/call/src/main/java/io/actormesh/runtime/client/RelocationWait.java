@@ -100,13 +100,17 @@ final class RelocationWait implements EndpointWaitRule {
           RETRY_AFTER,
           new LimitReached("throttle.moving-calls", limit, false));
     } else {
-      call.fail(FailureCode.MOVING, Started.NO, describeMove(endpoints), RETRY_AFTER);
+      call.fail(FailureCode.MOVING, Started.NO, describeMove(call, endpoints), RETRY_AFTER);
     }
   }
 
-  /** Returns a failure message that lists the unavailable endpoints with their reasons. */
-  private static String describeMove(EndpointSet endpoints) {
+  /** Returns a failure message with the last rejection and the unavailable endpoints. */
+  private static String describeMove(Call<?> call, EndpointSet endpoints) {
     StringBuilder text = new StringBuilder("The target is moving to another node.");
+    AttemptFailure last = call.history.lastFailure();
+    if (last != null && last.code() == FailureCode.DRAINING) {
+      text.append(" Last rejection: ").append(last.message()).append('.');
+    }
     for (Endpoint endpoint : endpoints.endpoints()) {
       if (endpoint.exclusion().isEmpty()) {
         continue;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -106,12 +107,14 @@ public final class NodePersistence {
   /**
    * Starts serving requests to list, inspect, passivate and erase the entities of a keyed service.
    */
-  public synchronized void serveEntities(KeyedDefinition<?> service, PartitionOwnership ownership) {
+  public synchronized void serveEntities(
+      KeyedDefinition<?> service, PartitionOwnership ownership, Supplier<String> nodeName) {
     if (server == null) {
       server = EntityServer.start(node.system(), access);
     }
     server.add(
-        service.name(), new LocalEntities(ownership, () -> storedEntities(service), blocking));
+        service.name(),
+        new LocalEntities(ownership, () -> storedEntities(service), blocking, nodeName));
   }
 
   private <C> StoredEntities storedEntities(KeyedDefinition<C> definition) {

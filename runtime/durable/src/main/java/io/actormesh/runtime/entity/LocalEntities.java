@@ -2,7 +2,10 @@ package io.actormesh.runtime.entity;
 
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.Retainer;
+import io.actormesh.runtime.keyed.StuckEntityException;
 import io.actormesh.runtime.state.StateDatabase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,11 +19,15 @@ import org.jetbrains.annotations.ApiStatus;
  * @param stored supplies access to the service's stored data; throws if the service stores nothing
  *     in the {@code actormesh.state} database
  * @param blocking the executor for blocking database calls
+ * @param nodeName supplies the name of this node
  * @hidden
  */
 @ApiStatus.Internal
 public record LocalEntities(
-    PartitionOwnership ownership, Supplier<StoredEntities> stored, Executor blocking) {
+    PartitionOwnership ownership,
+    Supplier<StoredEntities> stored,
+    Executor blocking,
+    Supplier<String> nodeName) {
 
   CompletionStage<Reply> serve(EntityRequest request) {
     String key = request.key();
@@ -51,10 +58,29 @@ public record LocalEntities(
     if (!ownership.serves(key)) {
       return CompletableFuture.completedStage(moved);
     }
+    Retainer retainer = ownership.retainer(key);
+    if (retainer != null) {
+      return CompletableFuture.completedStage(
+          Reply.failure(Status.MOVED, "The entity is unavailable: " + retainer.reason()));
+    }
     // If the key moved while the task was running, the actor on the new node may have recovered its
     // state before the task took effect. The request must then be repeated on that node.
     return ownership
         .whileStopped(key, blocking, task)
-        .thenApply(count -> ownership.serves(key) ? Reply.ofCount(count) : moved.plus(count));
+        .thenApply(count -> ownership.serves(key) ? Reply.ofCount(count) : moved.plus(count))
+        .exceptionallyCompose(this::explainStuckEntity);
+  }
+
+  private CompletionStage<Reply> explainStuckEntity(Throwable failure) {
+    if (!(StageFailures.unwrap(failure) instanceof StuckEntityException stuck)) {
+      return CompletableFuture.failedStage(failure);
+    }
+    return CompletableFuture.completedStage(
+        Reply.failure(
+            Status.FAILED,
+            stuck.getMessage()
+                + ". If the handler stays blocked, only a restart of node "
+                + nodeName.get()
+                + " frees the key"));
   }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.keyed;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.apache.pekko.Done;
@@ -31,12 +34,22 @@ final class ActorsByPartition<C> {
   private static final long STOP_UNUSED_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
+   * The time after which a partition moves without the entities that have not stopped. It exceeds
+   * the 200 ms for which an entity stays after a one-way message, and is less than the 500 ms for
+   * which the new owner buffers calls.
+   */
+  private static final long RETAIN_AFTER_NANOS = Duration.ofMillis(300).toNanos();
+
+  /**
    * A stop request that has not completed yet.
    *
    * @param step takes the current time, stops any entities that can be stopped, and returns whether
    *     the request is complete
+   * @param pollUntilNanos the time after which only the termination of an entity can advance the
+   *     request
    */
-  private record PendingStop(LongPredicate step, CompletableFuture<Done> done) {}
+  private record PendingStop(
+      LongPredicate step, long pollUntilNanos, CompletableFuture<Done> done) {}
 
   private final Map<Integer, Set<KeyActor<C>>> byPartition = new HashMap<>();
   private final List<PendingStop> pending = new ArrayList<>();
@@ -82,41 +95,59 @@ final class ActorsByPartition<C> {
         now ->
             now - nowNanos >= STOP_UNUSED_TIMEOUT_NANOS
                 || actors.stream().noneMatch(candidate -> candidate.stopping);
-    pending.add(new PendingStop(isComplete, done));
+    pending.add(new PendingStop(isComplete, nowNanos + STOP_UNUSED_TIMEOUT_NANOS, done));
   }
 
   /**
    * Stops each entity of a partition once it has finished its calls, and completes the future when
-   * all have terminated.
+   * all have terminated. Canceling the future ends the request.
    *
-   * @param deadlineNanos the time at which entities are stopped even if they have unfinished calls
+   * @param timeout the time after which entities are stopped even if they have unfinished calls
+   * @param onRetained receives the keys of the entities that are slow to stop, after each change
    */
-  void stopAll(int partition, long deadlineNanos, CompletableFuture<Done> done) {
+  void stopAll(
+      int partition,
+      long nowNanos,
+      Duration timeout,
+      Consumer<Set<String>> onRetained,
+      CompletableFuture<Done> done) {
     Set<KeyActor<C>> actors = actorsIn(partition);
+    long timeoutNanos = timeout.toNanos();
+    // A released partition gains no keys, so their number identifies the set.
+    AtomicInteger reported = new AtomicInteger();
     LongPredicate step =
         now -> {
           for (KeyActor<C> actor : actors) {
-            if (actor.canStop(now) || now - deadlineNanos >= 0) {
+            if (actor.canStop(now) || now - nowNanos >= timeoutNanos) {
               stop.accept(actor);
             }
           }
+          if (!actors.isEmpty()
+              && now - nowNanos >= RETAIN_AFTER_NANOS
+              && reported.getAndSet(actors.size()) != actors.size()) {
+            onRetained.accept(actors.stream().map(actor -> actor.key).collect(toUnmodifiableSet()));
+          }
           return actors.isEmpty();
         };
-    pending.add(new PendingStop(step, done));
+    pending.add(new PendingStop(step, nowNanos + Math.max(timeoutNanos, RETAIN_AFTER_NANOS), done));
+  }
+
+  boolean hasPending() {
+    return !pending.isEmpty();
   }
 
   /**
-   * Polls the pending stop requests and completes those that are done. Returns whether any are
-   * still pending.
+   * Polls the pending stop requests and completes those that are done. Returns whether they must be
+   * polled again even if no entity terminates.
    */
   boolean pollPending(long nowNanos) {
     for (PendingStop request : List.copyOf(pending)) {
-      if (request.step().test(nowNanos)) {
+      if (request.done().isCancelled() || request.step().test(nowNanos)) {
         pending.remove(request);
         request.done().complete(Done.getInstance());
       }
     }
-    return !pending.isEmpty();
+    return pending.stream().anyMatch(request -> nowNanos - request.pollUntilNanos() < 0);
   }
 
   /**

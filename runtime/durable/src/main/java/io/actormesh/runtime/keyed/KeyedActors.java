@@ -28,8 +28,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -63,9 +65,14 @@ public final class KeyedActors<C> {
    * A request to stop all entities of a partition as soon as they have finished their calls.
    *
    * @param timeout the time after which entities are stopped even if they have unfinished calls
+   * @param onRetained receives the keys of the entities that are slow to stop
    * @param released completed when all entities of the partition have stopped
    */
-  record Release(int partition, Duration timeout, CompletableFuture<Done> released)
+  record Release(
+      int partition,
+      Duration timeout,
+      Consumer<Set<String>> onRetained,
+      CompletableFuture<Done> released)
       implements KeyedMessage {}
 
   /**
@@ -280,8 +287,9 @@ public final class KeyedActors<C> {
 
   private void admit(String key, int partition, Delivery<C> delivery, long now) {
     HostedCall<C> call = delivery.call();
-    if (!ownership.holds(partition)) {
-      reject(call, RefusalMessages.partitionNotHeld(instance.service(), key));
+    Refusal notOwned = checkOwnership(key, partition);
+    if (notOwned != null) {
+      reject(call, notOwned);
       return;
     }
     if (suspensions.isSuspended(key)) {
@@ -308,6 +316,15 @@ public final class KeyedActors<C> {
       call.accept();
     }
     deliver(actor, delivery, now);
+  }
+
+  /** Returns the rejection for a key whose entity may run on another node, or null. */
+  private @Nullable Refusal checkOwnership(String key, int partition) {
+    if (!ownership.holds(partition)) {
+      return RefusalMessages.partitionNotHeld(instance.service(), key);
+    }
+    Retainer retainer = ownership.retainer(key);
+    return retainer == null ? null : Refusal.of(RefusalReason.DRAINING, retainer.reason());
   }
 
   private static void reject(HostedCall<?> call, Refusal refusal) {
@@ -362,8 +379,9 @@ public final class KeyedActors<C> {
    */
   private void redeliver(KeyActor<C> actor, Delivery<C> delivery) {
     long now = instance.nowNanos();
-    if (!ownership.holds(actor.partition)) {
-      reject(delivery.call(), RefusalMessages.partitionNotHeld(instance.service(), actor.key));
+    Refusal notOwned = checkOwnership(actor.key, actor.partition);
+    if (notOwned != null) {
+      reject(delivery.call(), notOwned);
     } else if (!ownership.holdsLease()) {
       reject(delivery.call(), RefusalMessages.leaseNotHeld(instance.service()));
     } else if (!rejectedDuringBackoff(actor, delivery.call(), now)) {
@@ -476,7 +494,13 @@ public final class KeyedActors<C> {
     // If this was the partition's last entity, complete the pending stop requests immediately.
     // Calls are waiting for the partition to be released, and the polling timer would delay them by
     // two ticks of Pekko's scheduler.
-    return byPartition.isEmpty(actor.partition) ? pollPendingStops() : Behaviors.same();
+    if (byPartition.isEmpty(actor.partition)) {
+      return pollPendingStops();
+    }
+    if (byPartition.hasPending() && !timers.isTimerActive(Tick.CHECK_PENDING_STOPS)) {
+      timers.startSingleTimer(Tick.CHECK_PENDING_STOPS, POLL_INTERVAL);
+    }
+    return Behaviors.same();
   }
 
   private void backOff(KeyActor<C> actor, Throwable cause, long now) {
@@ -511,8 +535,12 @@ public final class KeyedActors<C> {
   }
 
   private Behavior<KeyedMessage> onRelease(Release command) {
-    long deadlineNanos = instance.nowNanos() + command.timeout().toNanos();
-    byPartition.stopAll(command.partition(), deadlineNanos, command.released());
+    byPartition.stopAll(
+        command.partition(),
+        instance.nowNanos(),
+        command.timeout(),
+        command.onRetained(),
+        command.released());
     return pollPendingStops();
   }
 

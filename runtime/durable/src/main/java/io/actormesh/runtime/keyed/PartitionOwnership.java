@@ -5,13 +5,16 @@ import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,6 +33,11 @@ public final class PartitionOwnership {
   private final Timers timers;
   private final Map<Integer, CompletableFuture<Done>> held = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Done>> expected = new ConcurrentHashMap<>();
+
+  /** The latest release of each partition that this node has not held since. */
+  private final Map<Integer, CompletableFuture<Done>> releases = new ConcurrentHashMap<>();
+
+  private volatile List<Retainer> retainers = List.of();
   private volatile @Nullable ActorRef<KeyedMessage> parent;
   private volatile boolean entitiesStopped;
 
@@ -88,8 +96,37 @@ public final class PartitionOwnership {
     return new HeldPartitions(field, settings.partitions(), set, localStateOnly);
   }
 
-  /** Starts serving the keys of a partition on this node. */
+  /** Sets the nodes that retain keys. This node starts no entity for these keys. */
+  public void setRetainers(List<Retainer> current) {
+    retainers = List.copyOf(current);
+  }
+
+  /** Returns the other node on which the key's entity may still be running, or null. */
+  public @Nullable Retainer retainer(String key) {
+    List<Retainer> current = retainers;
+    if (current.isEmpty()) {
+      return null;
+    }
+    int partition = HeldPartitions.partitionOf(key, settings.partitions());
+    for (Retainer retainer : current) {
+      if (retainer.keys().contains(key, partition)) {
+        return retainer;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the number of keys in this node's partitions that other nodes retain. */
+  public long countRetained() {
+    return retainers.stream().mapToLong(retainer -> retainer.keys().countIn(partitions())).sum();
+  }
+
+  /** Starts serving the keys of a partition, and cancels its unfinished {@link #release}. */
   public void hold(int partition) {
+    CompletableFuture<Done> release = releases.remove(partition);
+    if (release != null) {
+      release.cancel(false);
+    }
     held.putIfAbsent(partition, new CompletableFuture<>());
     stopExpecting(partition);
   }
@@ -143,12 +180,24 @@ public final class PartitionOwnership {
    * @return a stage that completes when all entities of the partition have stopped
    */
   public CompletionStage<Done> release(int partition, Duration timeout) {
+    return release(partition, timeout, keys -> {});
+  }
+
+  /**
+   * Releases a partition like {@link #release(int, Duration)}, and reports slow entities.
+   *
+   * @param onRetained receives the keys of the entities that have not stopped after 300 ms, and the
+   *     remaining keys after some of those have stopped. It must not block
+   */
+  public CompletionStage<Done> release(
+      int partition, Duration timeout, Consumer<Set<String>> onRetained) {
     stopExpecting(partition);
     CompletableFuture<Done> released = held.remove(partition);
     if (released == null) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    send(new KeyedActors.Release(partition, timeout, released), released);
+    releases.put(partition, released);
+    send(new KeyedActors.Release(partition, timeout, onRetained, released), released);
     return released;
   }
 
@@ -193,14 +242,15 @@ public final class PartitionOwnership {
     entities.decrementAndGet();
   }
 
-  /** Returns whether this node currently serves the given key. */
+  /** Returns whether this node holds the lease and the partition of the given key. */
   public boolean serves(String key) {
     return holds(HeldPartitions.partitionOf(key, settings.partitions())) && holdsLease();
   }
 
   /**
    * Stops the actor of a key and runs a task before this node starts another actor for the key.
-   * Calls for the key are buffered in the meantime.
+   * Calls for the key are buffered in the meantime. The stage fails with a {@link
+   * StuckEntityException} if the actor does not stop, and the task then does not run.
    */
   public <T> CompletionStage<T> whileStopped(
       String key, Executor executor, Supplier<CompletionStage<T>> task) {

@@ -3,12 +3,19 @@ package io.actormesh.runtime.keyed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
 
 class ActorsByPartitionTest {
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  private final List<Set<String>> retained = new ArrayList<>();
   private final CallsByKey<KeyActor<String>, Delivery<String>> calls =
       new CallsByKey<>(KeyActor::checkFinished);
   private final ActorsByPartition<String> actors =
@@ -51,9 +58,11 @@ class ActorsByPartitionTest {
     assertThat(done).isDone();
 
     CompletableFuture<Done> released = new CompletableFuture<>();
-    actors.stopAll(1, at(20), released);
+    actors.stopAll(1, at(12), TIMEOUT, retained::add, released);
 
-    assertThat(actors.pollPending(at(3600))).isTrue();
+    assertThat(actors.pollPending(at(19))).isTrue();
+    assertThat(actors.pollPending(at(3600))).as("polls after the timeout").isFalse();
+    assertThat(actors.hasPending()).isTrue();
     assertThat(released).isNotDone();
     actors.remove(stuck);
     assertThat(actors.pollPending(at(3600))).isFalse();
@@ -61,9 +70,39 @@ class ActorsByPartitionTest {
   }
 
   @Test
+  void keysThatHaveNotStoppedAfter300MillisecondsAreReportedAfterEachChange() {
+    List<KeyActor<String>> running =
+        Stream.of("fast", "slow", "stuck").map(key -> new KeyActor<>(key, 1, calls, 0)).toList();
+    running.forEach(actors::add);
+    actors.stopAll(1, 0, TIMEOUT, retained::add, done);
+
+    actors.pollPending(Duration.ofMillis(299).toNanos());
+    actors.remove(running.get(0));
+    actors.pollPending(Duration.ofMillis(300).toNanos());
+    actors.pollPending(at(1));
+    actors.remove(running.get(1));
+    actors.pollPending(at(2));
+
+    assertThat(retained).containsExactly(Set.of("slow", "stuck"), Set.of("stuck"));
+    assertThat(done).isNotDone();
+  }
+
+  @Test
+  void canceledStopAllSparesLaterActors() {
+    actors.stopAll(1, 0, TIMEOUT, retained::add, done);
+    done.cancel(false);
+    KeyActor<String> later = actorLastUsedAt(1, 0);
+
+    assertThat(actors.pollPending(at(60))).isFalse();
+
+    assertThat(later.stopping).isFalse();
+    assertThat(actors.hasPending()).isFalse();
+  }
+
+  @Test
   void pendingStopsCompleteWhenAllActorsTerminate() {
     var unused = actorLastUsedAt(1, 0);
-    actors.stopAll(1, at(20), done);
+    actors.stopAll(1, 0, TIMEOUT, retained::add, done);
 
     actors.onAllTerminated();
 

@@ -26,6 +26,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
         "reminder store", StopPhase.DEFAULT, persistence.reminders(), NodeReminders::whenClosed);
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
+    hooks.warnings("handoff", keyed::warnings);
     hooks.metric(MetricSource.STATE, persistence.health()::snapshot);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }

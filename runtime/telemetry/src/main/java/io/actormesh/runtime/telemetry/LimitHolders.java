@@ -75,9 +75,13 @@ public final class LimitHolders {
         holder.held());
   }
 
-  /** Removes the entity key from one of the {@link #warnings}. Other text is returned unchanged. */
+  /**
+   * Removes the entity keys from one of the {@link #warnings}, or from a warning about an overdue
+   * handoff. Other text is returned unchanged.
+   */
   public static String withoutKey(String warning) {
-    return warning.replaceFirst(
-        "(?s)rejecting work, and key '.*' of ", "rejecting work, and one key of ");
+    return warning
+        .replaceFirst("(?s)rejecting work, and key '.*' of ", "rejecting work, and one key of ")
+        .replaceFirst("(?s)( frees its key\\.) Keys: '.*", "$1");
   }
 }

@@ -4,6 +4,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.router.keyed.RetainedKeys;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
@@ -85,7 +86,9 @@ final class KeyedService {
    */
   void startMissing(RegistrySnapshot snapshot, boolean onlyNew) {
     BitSet unallocated = findMissing(snapshot, leaving);
-    if (leaving && (unallocated.isEmpty() || !hasSuccessor(snapshot))) {
+    if (leaving
+        && ((unallocated.isEmpty() && !local.awaitsEntities(snapshot))
+            || !hasSuccessor(snapshot))) {
       handedOff.complete(Done.getInstance());
     }
     ActorRef shardRegion = region;
@@ -109,11 +112,17 @@ final class KeyedService {
                 shardRegion.tell(new PartitionPlace.Start(partition), ActorRef.noSender()));
   }
 
-  /** Returns the number of partitions that are unallocated or are being handed off. */
+  /**
+   * Returns the number of partitions that are unallocated or are being handed off. Partitions with
+   * retained keys do not count, because they may never settle and must not delay other moves.
+   */
   int countUnsettled(RegistrySnapshot snapshot) {
     BitSet unsettled = findMissing(snapshot, false);
     for (ServiceInstance instance : snapshot.instances(name)) {
       unsettled.or(MovingPartitions.of(instance.instance().labels()).outgoing());
+    }
+    for (ServiceInstance instance : snapshot.instances(name)) {
+      unsettled.andNot(RetainedKeys.of(instance.instance().labels()).partitions());
     }
     return unsettled.cardinality();
   }
@@ -150,8 +159,9 @@ final class KeyedService {
    * The node must not leave the cluster before the moves have finished, because it may be running
    * the shard coordinator.
    *
-   * @return a stage that completes when other nodes own all partitions, when no node is available
-   *     to take them over, or when the timeout expires
+   * @return a stage that completes when other nodes own all partitions and the retained entities
+   *     have stopped or are overdue, when no node is available to take them over, or when the
+   *     timeout expires
    */
   CompletionStage<Done> handOff(RegistrySnapshot snapshot, Duration timeout) {
     leaving = true;

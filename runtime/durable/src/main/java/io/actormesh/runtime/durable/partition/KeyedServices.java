@@ -27,6 +27,7 @@ import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,6 +43,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
@@ -144,6 +146,7 @@ public final class KeyedServices {
             definition.stores() && node.state().isNodeLocal(node.settings()),
             node.timers());
     Registry registry = membership.registry();
+    EarlierHosts earlierHosts = new EarlierHosts(name, membership.view());
     LocalPartitions local =
         new LocalPartitions(
             name,
@@ -152,14 +155,22 @@ public final class KeyedServices {
                 registry::snapshot,
                 publish,
                 () -> node.settings().drain().timeout(),
-                this::whenFormerMembersStopped,
+                () -> earlierHosts.whenKnown().thenCompose(known -> whenFormerMembersStopped()),
+                this::whenRetainersStopped,
                 node.timers(),
                 lease.expiresBeforeRemoval()));
-    var unusedRegistrySubscription = registry.subscribe(local::update);
+    var unusedRegistrySubscription =
+        registry.subscribe(
+            snapshot -> {
+              local.update(snapshot);
+              earlierHosts.onSnapshot(snapshot);
+            });
+    var unusedViewSubscription = membership.subscribe(earlierHosts::onView);
     KeyedService service = new KeyedService(name, local, node.timers());
     services.put(name, service);
     persistence.reminders().addSender(clients.client(contract, name), definition, ownership);
-    persistence.serveEntities(definition, ownership);
+    persistence.serveEntities(
+        definition, ownership, () -> LocalPartitions.nodeName(registry.snapshot()));
     labels.accept(() -> NodeDeduplication.withLabel(contract, labels(name, local)));
     // Only the mesh's journal is known to reject a former owner, and it does not see consumers.
     boolean journaled = definition.stores() && node.state().store().isPresent();
@@ -204,6 +215,29 @@ public final class KeyedServices {
     Executor dispatcher =
         node.system().dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
     return lease.whenFormerMembersStopped().thenRunAsync(() -> {}, dispatcher);
+  }
+
+  /** Waits for Pekko's removal margin first if the lease does not bound a removed node's work. */
+  private CompletionStage<Void> whenRetainersStopped() {
+    if (lease.expiresBeforeRemoval()) {
+      return whenFormerMembersStopped();
+    }
+    Duration margin =
+        Duration.ofNanos(
+            Cluster.get(node.system().classicSystem())
+                .downingProvider()
+                .downRemovalMargin()
+                .toNanos());
+    return node.timers()
+        .completeOnTimeout(new CompletableFuture<Done>(), Done.getInstance(), margin)
+        .thenCompose(elapsed -> whenFormerMembersStopped());
+  }
+
+  /** Returns the warnings about overdue handoffs, which contain entity keys. */
+  public List<String> warnings() {
+    return services.values().stream()
+        .flatMap(service -> service.local().warnings().stream())
+        .toList();
   }
 
   private Map<String, String> labels(String service, LocalPartitions local) {

@@ -3,15 +3,20 @@ package io.actormesh.runtime.durable.partition;
 import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.HeldPartitions;
-import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.router.keyed.RetainedKeys;
 import io.actormesh.runtime.keyed.PartitionOwnership;
+import io.actormesh.runtime.keyed.Retainer;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
@@ -36,6 +41,13 @@ final class LocalPartitions {
   private static final Duration INCOMING_BUFFER_TIMEOUT = Duration.ofMillis(500);
 
   /**
+   * The instance label with the number of keys that this node rejects because other nodes retain
+   * them. Nothing reads the value. Its change makes callers resend their waiting calls as soon as
+   * this node accepts them.
+   */
+  private static final String AWAITED_LABEL = "actormesh.keys-awaited";
+
+  /**
    * The dependencies of {@link LocalPartitions}.
    *
    * @param publish publishes the {@link #labels} to the other nodes
@@ -43,6 +55,8 @@ final class LocalPartitions {
    *     moves
    * @param formerMembersStopped returns a stage that completes when the members that have been
    *     downed or removed so far have stopped their entities
+   * @param retainersStopped is like {@code formerMembersStopped}, but also includes the removal
+   *     margin that Cluster Sharding applies to a removed member's partitions
    * @param offersEnabled whether this node may keep serving a partition while it is being
    *     reallocated (see {@link PartitionHandOff}). This is safe only if the majority lease bounds
    *     how long a removed node's entities run, because the removal ends the offer.
@@ -52,6 +66,7 @@ final class LocalPartitions {
       Supplier<CompletionStage<EntryConfirmation>> publish,
       Supplier<Duration> releaseTimeout,
       Supplier<CompletionStage<Void>> formerMembersStopped,
+      Supplier<CompletionStage<Void>> retainersStopped,
       Timers timers,
       boolean offersEnabled) {}
 
@@ -60,6 +75,8 @@ final class LocalPartitions {
   private final Node node;
   private final Announcer announcer;
   private final PartitionHandOff handOff;
+  private final PeerRetentions retentions;
+  private final OverdueHandOffs overdue;
   private final Set<Integer> allocated = ConcurrentHashMap.newKeySet();
 
   LocalPartitions(String service, PartitionOwnership ownership, Node node) {
@@ -68,6 +85,21 @@ final class LocalPartitions {
     this.node = node;
     this.announcer = new Announcer(node.publish(), node.timers());
     this.handOff = new PartitionHandOff(service, new Holder(), node.timers());
+    this.retentions = new PeerRetentions(service, node.retainersStopped(), this::onRetainers);
+    this.overdue =
+        new OverdueHandOffs(service, () -> nodeName(node.snapshot().get()), node.timers());
+  }
+
+  static String nodeName(RegistrySnapshot snapshot) {
+    return snapshot.entry(snapshot.self()).orElseThrow().node().name();
+  }
+
+  private void onRetainers(List<Retainer> retainers) {
+    long awaited = ownership.countRetained();
+    ownership.setRetainers(retainers);
+    if (ownership.countRetained() != awaited) {
+      announcer.onChanged();
+    }
   }
 
   private final class Holder implements PartitionHandOff.Holder {
@@ -87,8 +119,21 @@ final class LocalPartitions {
     }
 
     @Override
-    public CompletionStage<Done> release(int partition) {
-      return ownership.release(partition, node.releaseTimeout().get());
+    public CompletionStage<Done> release(int partition, Consumer<Set<String>> onRetained) {
+      return ownership.release(partition, node.releaseTimeout().get(), onRetained);
+    }
+
+    @Override
+    public CompletionStage<Boolean> publishRetained(int partition) {
+      // The update contains no labels if the service's instance has left the registry.
+      return publishToAll()
+          .thenApply(
+              confirmed -> confirmed && publishedRetention(node.snapshot().get()).get(partition));
+    }
+
+    @Override
+    public void onRetained(Map<Integer, Set<String>> keys) {
+      overdue.update(keys);
     }
 
     @Override
@@ -102,19 +147,46 @@ final class LocalPartitions {
   }
 
   /**
-   * Returns the registry labels that list the partitions owned by this node and the partitions
-   * moving to or from it.
+   * Returns the registry labels that list the partitions owned by this node, the partitions moving
+   * to or from it, and the keys that it retains.
    */
   Map<String, String> labels() {
     String held = ownership.partitions().toLabelValue();
-    MovingPartitions moving = handOff.moving();
-    return moving.isEmpty()
-        ? Map.of(HeldPartitions.LABEL, held)
-        : Map.of(HeldPartitions.LABEL, held, MovingPartitions.LABEL, moving.toLabelValue());
+    Map<String, String> labels = new HashMap<>(handOff.labels());
+    labels.put(HeldPartitions.LABEL, held);
+    long awaited = ownership.countRetained();
+    if (awaited > 0) {
+      labels.put(AWAITED_LABEL, Long.toString(awaited));
+    }
+    return labels;
+  }
+
+  /** Returns the partitions for which this node's registry entry lists retained keys. */
+  private BitSet publishedRetention(RegistrySnapshot snapshot) {
+    return snapshot.instances(service).stream()
+        .filter(instance -> instance.nodeId().equals(snapshot.self()))
+        .findAny()
+        .map(instance -> RetainedKeys.of(instance.instance().labels()).partitions())
+        .orElseGet(BitSet::new);
+  }
+
+  /**
+   * Returns whether this node's label lists retained keys that are not overdue. A drain waits for
+   * them, because the last label of a draining node stays in force until the node is removed.
+   */
+  boolean awaitsEntities(RegistrySnapshot snapshot) {
+    return !publishedRetention(snapshot).isEmpty() && !overdue.areAllOverdue();
+  }
+
+  /** Returns the warnings about overdue handoffs. */
+  List<String> warnings() {
+    return overdue.warnings();
   }
 
   /** Applies a new registry snapshot. */
   void update(RegistrySnapshot snapshot) {
+    // The retained keys must be known before the snapshot makes their partition available.
+    retentions.update(snapshot);
     handOff.update(snapshot);
   }
 
@@ -145,6 +217,10 @@ final class LocalPartitions {
       return CompletableFuture.completedFuture(false);
     }
     handOff.offer(partition);
+    return publishToAll();
+  }
+
+  private CompletionStage<Boolean> publishToAll() {
     CompletableFuture<Boolean> confirmed =
         node.publish()
             .get()
@@ -165,7 +241,7 @@ final class LocalPartitions {
     allocated.remove(partition);
   }
 
-  /** Releases a partition and returns a stage that completes when its entities have stopped. */
+  /** Releases a partition and returns a stage that completes when it may be reallocated. */
   CompletionStage<Done> release(int partition) {
     return handOff.release(partition);
   }

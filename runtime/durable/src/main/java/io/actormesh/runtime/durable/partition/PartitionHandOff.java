@@ -1,14 +1,19 @@
 package io.actormesh.runtime.durable.partition;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.router.keyed.RetainedKeys;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /**
@@ -23,6 +28,10 @@ import org.apache.pekko.Done;
  * Second, a partition can be reallocated only after its entities have stopped, all nodes have
  * confirmed the offer, or its owner has been removed. Third, once the first rule is met, the node
  * waits until the members that have been downed or removed have stopped their entities.
+ *
+ * <p>If some entities are slow to stop, the old owner <em>retains</em> their keys. The partition
+ * stays outgoing, but {@link RetainedKeys} narrows the offer to those keys, so the new owner serves
+ * all others. A node of an earlier release ignores that label and waits for the whole partition.
  */
 final class PartitionHandOff {
 
@@ -40,8 +49,18 @@ final class PartitionHandOff {
      */
     void expect(int partition);
 
-    /** Releases a partition and returns a stage that completes when its entities have stopped. */
-    CompletionStage<Done> release(int partition);
+    /**
+     * Releases a partition and returns a stage that completes when its entities have stopped.
+     *
+     * @param onRetained receives the keys of the entities that are slow to stop, after each change
+     */
+    CompletionStage<Done> release(int partition, Consumer<Set<String>> onRetained);
+
+    /** Publishes a partition's retained keys, and returns whether all nodes have confirmed them. */
+    CompletionStage<Boolean> publishRetained(int partition);
+
+    /** Receives the keys that this node retains, by partition, after each change. */
+    void onRetained(Map<Integer, Set<String>> keys);
 
     /** Publishes the current partition state to the other nodes. */
     void onChanged();
@@ -61,8 +80,19 @@ final class PartitionHandOff {
    */
   private static final Duration RELEASE_ANNOUNCEMENT_DELAY = Duration.ofMillis(50);
 
+  /** The delay before retained keys are published again if a node has not confirmed them. */
+  private static final Duration CONFIRMATION_RETRY_DELAY = Duration.ofMillis(250);
+
   private static final class Offer {
+
+    /** Completed when the entities have stopped, or when all nodes know the remaining ones. */
     final CompletableFuture<Done> released = new CompletableFuture<>();
+
+    /** Whether the partition is outgoing. A release without an offer is silent at first. */
+    boolean published;
+
+    /** The keys of the entities that are slow to stop. */
+    Set<String> retained = Set.of();
 
     /** Whether Cluster Sharding may reallocate the partition, so that a new owner can claim it. */
     boolean open;
@@ -93,8 +123,28 @@ final class PartitionHandOff {
    */
   synchronized MovingPartitions moving() {
     BitSet offered = new BitSet();
-    offers.keySet().forEach(offered::set);
+    offers.forEach((partition, offer) -> offered.set(partition, offer.published));
     return new MovingPartitions(offered, (BitSet) incoming.clone());
+  }
+
+  /** Returns the labels for the moving partitions and the retained keys, from a single state. */
+  synchronized Map<String, String> labels() {
+    Map<String, String> labels = new HashMap<>();
+    MovingPartitions moving = moving();
+    if (!moving.isEmpty()) {
+      labels.put(MovingPartitions.LABEL, moving.toLabelValue());
+    }
+    Map<Integer, Set<String>> retained = retained();
+    if (!retained.isEmpty()) {
+      labels.put(RetainedKeys.LABEL, RetainedKeys.from(retained).toLabelValue());
+    }
+    return labels;
+  }
+
+  private Map<Integer, Set<String>> retained() {
+    return offers.entrySet().stream()
+        .filter(entry -> !entry.getValue().retained.isEmpty())
+        .collect(toMap(Map.Entry::getKey, entry -> entry.getValue().retained));
   }
 
   /**
@@ -138,14 +188,19 @@ final class PartitionHandOff {
   }
 
   private boolean isAvailable(int partition) {
+    Offer offer = offers.get(partition);
     return incoming.get(partition)
-        && !offers.containsKey(partition)
+        && (offer == null || !offer.retained.isEmpty())
         && !peers.isOutgoing(partition);
   }
 
   private synchronized void acquire(int partition, Object wait) {
     if (waits.remove(partition, wait) && isAvailable(partition)) {
       incoming.clear(partition);
+      // If the partition has returned, its retained entities are ordinary entities again.
+      if (offers.remove(partition) != null) {
+        holder.onRetained(retained());
+      }
       holder.hold(partition);
       holder.onChanged();
     }
@@ -164,7 +219,7 @@ final class PartitionHandOff {
    * must publish the offer in the registry.
    */
   synchronized void offer(int partition) {
-    offers.putIfAbsent(partition, new Offer());
+    offers.computeIfAbsent(partition, key -> new Offer()).published = true;
   }
 
   /**
@@ -187,24 +242,24 @@ final class PartitionHandOff {
 
   /**
    * Releases a partition without waiting for a new owner to claim it. The stage completes when the
-   * partition's entities have stopped.
+   * partition's entities have stopped, or when all nodes know which of them this node retains.
    */
   synchronized CompletionStage<Done> release(int partition) {
     incoming.clear(partition);
     waits.remove(partition);
-    Offer offer = offers.get(partition);
-    if (offer != null) {
-      release(partition, offer);
-    }
-    CompletionStage<Done> released = offer == null ? holder.release(partition) : offer.released;
+    Offer offer = offers.computeIfAbsent(partition, key -> new Offer());
+    release(partition, offer);
     holder.onChanged();
-    return released;
+    return offer.released;
   }
 
   private void release(int partition, Offer offer) {
     if (!offer.releasing) {
       offer.releasing = true;
-      var unused = holder.release(partition).thenRun(() -> onReleased(partition, offer));
+      var unused =
+          holder
+              .release(partition, keys -> retain(partition, offer, keys))
+              .thenRun(() -> onReleased(partition, offer));
       timers.schedule(RELEASE_ANNOUNCEMENT_DELAY, () -> announceIfPending(offer.released));
     }
   }
@@ -215,8 +270,41 @@ final class PartitionHandOff {
     }
   }
 
+  private synchronized void retain(int partition, Offer offer, Set<String> keys) {
+    if (!offer.equals(offers.get(partition))) {
+      return;
+    }
+    boolean first = offer.retained.isEmpty();
+    offer.retained = keys;
+    offer.published = true;
+    holder.onRetained(retained());
+    acquireAvailable();
+    holder.onChanged();
+    if (first) {
+      // All nodes have confirmed an open offer, so each of them sees the offer or the keys.
+      releaseIfConfirmed(partition, offer, offer.open);
+    }
+  }
+
+  private synchronized void releaseIfConfirmed(int partition, Offer offer, boolean confirmed) {
+    if (confirmed) {
+      offer.released.complete(Done.getInstance());
+    } else if (offer.equals(offers.get(partition))) {
+      var unused =
+          holder
+              .publishRetained(partition)
+              .thenAccept(
+                  result ->
+                      timers.schedule(
+                          result ? Duration.ZERO : CONFIRMATION_RETRY_DELAY,
+                          () -> releaseIfConfirmed(partition, offer, result)));
+    }
+  }
+
   private synchronized void onReleased(int partition, Offer offer) {
-    offers.remove(partition);
+    if (offers.remove(partition, offer) && !offer.retained.isEmpty()) {
+      holder.onRetained(retained());
+    }
     acquireAvailable();
     holder.onChanged();
     offer.released.complete(Done.getInstance());

@@ -6,6 +6,8 @@ import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.router.keyed.RetainedKeys;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,7 +29,12 @@ final class PeerMoves {
     byNode.keySet().removeIf(node -> !isShuttingDown(node, snapshot));
     for (ServiceInstance instance : snapshot.instances(service)) {
       if (!instance.nodeId().equals(snapshot.self())) {
-        byNode.put(instance.nodeId(), MovingPartitions.of(instance.instance().labels()));
+        Map<String, String> labels = instance.instance().labels();
+        MovingPartitions moving = MovingPartitions.of(labels);
+        // PeerRetentions guards the remaining entities of these partitions key by key.
+        BitSet offered = (BitSet) moving.outgoing().clone();
+        offered.andNot(RetainedKeys.of(labels).partitions());
+        byNode.put(instance.nodeId(), new MovingPartitions(offered, moving.incoming()));
       }
     }
   }
@@ -37,7 +44,7 @@ final class PeerMoves {
    * the registry while its entities may still be running. The partition moves that it last
    * published must therefore be retained until the node is removed from the cluster.
    */
-  private static boolean isShuttingDown(NodeId node, RegistrySnapshot snapshot) {
+  static boolean isShuttingDown(NodeId node, RegistrySnapshot snapshot) {
     return snapshot.leaving().contains(node)
         || snapshot.entry(node).filter(entry -> entry.state() == NodeState.DRAINING).isPresent();
   }

@@ -11,25 +11,30 @@ import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.router.keyed.MovingPartitions;
+import io.actormesh.runtime.keyed.Retainer;
 import io.actormesh.test.VirtualTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 
 /**
  * A simulated cluster whose nodes hand off a single partition. The test controls when registry
  * entries are delivered, when entities have stopped and when timers fire. An assertion fails if two
- * nodes would run the partition's entities at the same time.
+ * nodes would run the partition's entities at the same time, except for a key that the new owner
+ * rejects.
  */
 final class HandOffCluster {
 
   static final String SERVICE = "cart";
   static final int PARTITION = 7;
+  static final String STUCK_KEY = "stuck";
 
   final List<Node> nodes = IntStream.range(0, 3).mapToObj(Node::new).toList();
 
@@ -40,6 +45,13 @@ final class HandOffCluster {
     boolean serving;
     CompletableFuture<Void> formerMembersStopped = CompletableFuture.completedFuture(null);
 
+    List<Retainer> retainers = List.of();
+
+    private final PeerRetentions retentions =
+        new PeerRetentions(SERVICE, this::whenFormerMembersStopped, current -> retainers = current);
+    private final List<Runnable> confirmations = new ArrayList<>();
+    private Consumer<Set<String>> onRetained = keys -> {};
+    private boolean retaining;
     private final VirtualTime time = new VirtualTime();
     private final Map<NodeId, NodeEntry> receivedEntries = new HashMap<>();
     private CompletableFuture<Done> stopped = CompletableFuture.completedFuture(Done.getInstance());
@@ -58,27 +70,62 @@ final class HandOffCluster {
 
     @Override
     public void hold(int partition) {
+      if (retaining) {
+        stopped.cancel(false);
+      }
       assertThat(nodes)
-          .noneMatch(node -> node.isStopping() || (node.serving && !node.equals(this)));
+          .noneMatch(
+              node ->
+                  (node.isStopping() && !node.retaining) || (node.serving && !node.equals(this)));
       serving = true;
+      assertRejectsRetainedKey();
+    }
+
+    private void assertRejectsRetainedKey() {
+      if (serving && nodes.stream().anyMatch(Node::isStopping)) {
+        assertThat(retainers).anyMatch(retainer -> retainer.keys().contains(STUCK_KEY, PARTITION));
+      }
+    }
+
+    @Override
+    public CompletionStage<Boolean> publishRetained(int partition) {
+      onChanged();
+      NodeEntry published = entry;
+      CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+      confirmations.add(
+          () -> confirmed.complete(nodes.stream().allMatch(node -> node.hasReceived(published))));
+      return confirmed;
+    }
+
+    @Override
+    public void onRetained(Map<Integer, Set<String>> keys) {}
+
+    /** Stops all entities of a released partition except that of {@link #STUCK_KEY}. */
+    void stopHealthyEntities() {
+      if (isStopping() && !retaining) {
+        retaining = true;
+        onRetained.accept(Set.of(STUCK_KEY));
+      }
     }
 
     @Override
     public void expect(int partition) {}
 
     @Override
-    public CompletionStage<Done> release(int partition) {
+    public CompletionStage<Done> release(int partition, Consumer<Set<String>> listener) {
       if (!serving) {
         return CompletableFuture.completedFuture(Done.getInstance());
       }
       serving = false;
+      retaining = false;
+      onRetained = listener;
       stopped = new CompletableFuture<>();
       return stopped;
     }
 
     @Override
     public void onChanged() {
-      entry = entry(id, entry.revision() + 1, handOff.moving().toLabelValue());
+      entry = entry(id, entry.revision() + 1, handOff.labels());
     }
 
     boolean isStopping() {
@@ -90,6 +137,9 @@ final class HandOffCluster {
     }
 
     void fireTimers() {
+      List<Runnable> due = List.copyOf(confirmations);
+      confirmations.clear();
+      due.forEach(Runnable::run);
       for (int pending = time.pendingTimers(); pending > 0; pending--) {
         time.runNext();
       }
@@ -101,7 +151,10 @@ final class HandOffCluster {
 
     void receive(NodeEntry other) {
       receivedEntries.merge(other.id(), other, NodeEntry::newer);
-      handOff.update(RegistrySnapshot.of(1, id, receivedEntries, Set.of(), Set.of()));
+      RegistrySnapshot snapshot = RegistrySnapshot.of(1, id, receivedEntries, Set.of(), Set.of());
+      retentions.update(snapshot);
+      handOff.update(snapshot);
+      assertRejectsRetainedKey();
     }
 
     boolean hasReceived(NodeEntry other) {
@@ -118,8 +171,11 @@ final class HandOffCluster {
   }
 
   static NodeEntry entry(NodeId id, long revision, String moving) {
-    InstanceEntry instance =
-        new InstanceEntry(0, InstanceState.READY, "", 0, 1, Map.of(MovingPartitions.LABEL, moving));
+    return entry(id, revision, Map.of(MovingPartitions.LABEL, moving));
+  }
+
+  static NodeEntry entry(NodeId id, long revision, Map<String, String> labels) {
+    InstanceEntry instance = new InstanceEntry(0, InstanceState.READY, "", 0, 1, labels);
     return new NodeEntry(
         new NodeDescriptor(id, id.address(), "", "", Map.of(), "127.0.0.1", 0, 0, 0),
         NodeState.READY,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.durable.partition.HandOffCluster.Node;
+import io.actormesh.runtime.keyed.Retainer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,9 +125,68 @@ class PartitionHandOffTest {
   }
 
   @Test
+  void partitionMovesWithoutItsStuckEntityWhoseKeyFollowsWhenItStops() {
+    offerFromOldOwner();
+    newOwner.handOff.onAllocated(PARTITION);
+    cluster.deliverAll();
+
+    oldOwner.stopHealthyEntities();
+    cluster.deliverAll();
+    assertThat(newOwner.serving).isTrue();
+    assertThat(newOwner.retainers)
+        .extracting(Retainer::node)
+        .containsExactly(oldOwner.id.address());
+    assertThat(oldOwner.handOff.moving().outgoing().stream())
+        .as("the label that an earlier release obeys")
+        .containsExactly(PARTITION);
+
+    oldOwner.stopEntities();
+    cluster.deliverAll();
+    assertThat(newOwner.retainers).isEmpty();
+    assertThat(oldOwner.handOff.labels()).isEmpty();
+  }
+
+  @Test
+  void releaseWithoutOfferWaitsUntilAllNodesKnowTheRetainedKeys() {
+    oldOwner.handOff.onAllocated(PARTITION);
+    var released = oldOwner.handOff.release(PARTITION);
+    oldOwner.stopHealthyEntities();
+
+    newOwner.receive(oldOwner.announced());
+    oldOwner.fireTimers();
+    oldOwner.fireTimers();
+    assertThat(released).isNotDone();
+
+    for (int round = 0; round < 3; round++) {
+      cluster.deliverAll();
+      oldOwner.fireTimers();
+    }
+    assertThat(released).isCompleted();
+  }
+
+  @Test
+  void partitionThatReturnsToTheRetainingNodeEndsTheRetention() {
+    offerFromOldOwner();
+    oldOwner.fireTimers();
+    oldOwner.stopHealthyEntities();
+
+    oldOwner.handOff.onAllocated(PARTITION);
+
+    assertThat(oldOwner.serving).isTrue();
+    assertThat(oldOwner.handOff.labels()).isEmpty();
+  }
+
+  @Test
   void atMostOneNodeRunsEntitiesAndOneEventuallyServesInAnyEventOrder() {
     for (int seed = 0; seed < 300; seed++) {
-      new RandomMoves(seed).run(300);
+      new RandomMoves(seed, false).run(300);
+    }
+  }
+
+  @Test
+  void noNodeAcceptsARetainedKeyAndOneEventuallyServesTheOthersInAnyEventOrder() {
+    for (int seed = 0; seed < 150; seed++) {
+      new RandomMoves(seed, true).run(300);
     }
   }
 
@@ -146,13 +206,15 @@ class PartitionHandOffTest {
     private final HandOffCluster cluster = new HandOffCluster();
     private final List<NodeEntry> announced = new ArrayList<>();
     private final int seed;
+    private final boolean stuck;
     private final Random random;
     private Phase phase = Phase.UNALLOCATED;
     private Node owner = cluster.nodes.get(0);
     private NodeEntry offer = owner.announced();
     private CompletableFuture<?> released = new CompletableFuture<>();
 
-    RandomMoves(int seed) {
+    RandomMoves(int seed, boolean stuck) {
+      this.stuck = stuck;
       this.seed = seed;
       this.random = new Random(seed);
     }
@@ -161,7 +223,7 @@ class PartitionHandOffTest {
       for (int step = 0; step < steps; step++) {
         announced.add(anyNode().announced());
         switch (random.nextInt(12)) {
-          case 0 -> anyNode().stopEntities();
+          case 0 -> stopEntities(anyNode());
           case 1 -> anyNode().fireTimers();
           case 2, 3 -> anyNode().receive(announced.get(random.nextInt(announced.size())));
           case 4, 5, 6 -> advanceSharding();
@@ -174,10 +236,24 @@ class PartitionHandOffTest {
           advanceSharding();
         }
         cluster.deliverAll();
-        cluster.nodes.forEach(Node::stopEntities);
+        if (stuck) {
+          cluster.nodes.forEach(Node::fireTimers);
+        }
+        cluster.nodes.forEach(stuck ? Node::stopHealthyEntities : Node::stopEntities);
       }
       assertThat(owner.serving).as("seed %d", seed).isTrue();
+      if (stuck) {
+        cluster.nodes.forEach(Node::stopEntities);
+      }
       assertThat(cluster.nodes).allMatch(node -> node.handOff.moving().isEmpty());
+    }
+
+    private void stopEntities(Node node) {
+      if (stuck && random.nextInt(4) > 0) {
+        node.stopHealthyEntities();
+      } else {
+        node.stopEntities();
+      }
     }
 
     private Node anyNode() {

@@ -48,6 +48,7 @@ class PartitionTimeoutsTest {
               this::publish,
               () -> Duration.ZERO,
               () -> CompletableFuture.completedStage(null),
+              () -> CompletableFuture.completedStage(null),
               time,
               true));
 
