@@ -9,6 +9,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.LinkFailure;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param phase the phase that the call had reached; used only if the deadline was exceeded
  * @param retryAfter the retry delay suggested by the server, or null
  * @param limit the limit that caused the failure, or null
+ * @param nested whether the service failed because one of its own calls failed or did not complete
  * @hidden
  */
 @ApiStatus.Internal
@@ -35,7 +37,20 @@ public record AttemptFailure(
     String message,
     Phase phase,
     @Nullable Duration retryAfter,
-    @Nullable LimitReached limit) {
+    @Nullable LimitReached limit,
+    boolean nested) {
+
+  /** Creates a failure that no nested call has caused. */
+  public AttemptFailure(
+      FailureCode code,
+      Started started,
+      Evidence evidence,
+      String message,
+      Phase phase,
+      @Nullable Duration retryAfter,
+      @Nullable LimitReached limit) {
+    this(code, started, evidence, message, phase, retryAfter, limit, false);
+  }
 
   /** Creates a failure from a rejection or an error that the serving node reported. */
   static AttemptFailure of(Refusal refusal) {
@@ -47,7 +62,8 @@ public record AttemptFailure(
         refusal.detail(),
         reason == RefusalReason.EXPIRED ? Phase.QUEUED : Phase.RUNNING,
         refusal.retryAfterMillis() == 0 ? null : Duration.ofMillis(refusal.retryAfterMillis()),
-        refusal.limit());
+        refusal.limit(),
+        refusal.nested());
   }
 
   private static Evidence evidence(RefusalReason reason) {
@@ -70,7 +86,8 @@ public record AttemptFailure(
         failure.message(),
         failure.phase(),
         failure.retryAfter(),
-        failure.limit());
+        failure.limit(),
+        StatusError.of(failure.code(), failure.message()) != null);
   }
 
   private static Evidence evidence(RemoteFailure failure) {
@@ -126,11 +143,15 @@ public record AttemptFailure(
   public AttemptFailure withNoRetryReason(String reason) {
     String cause = message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
     String text = cause + "; not retried: " + reason;
-    return new AttemptFailure(code, started, evidence, text, phase, retryAfter, limit);
+    return new AttemptFailure(code, started, evidence, text, phase, retryAfter, limit, nested);
   }
 
   /** Returns the result to record for the endpoint in load balancing and outlier detection. */
   AttemptResult result() {
+    if (nested) {
+      // The other endpoints have the same dependency, so ejecting this one would not help.
+      return AttemptResult.UNKNOWN;
+    }
     return switch (code) {
       case QUEUE_FULL, OVERLOADED, TOO_MANY_STREAMS, NO_CREDIT -> AttemptResult.OVERLOADED;
       case SERVICE_FAILED, SERVICE_STOPPED, UNHANDLED, REPLY_NOT_SERIALIZABLE, INTERNAL ->

@@ -9,6 +9,7 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.grpc.DeclaredErrors;
+import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeStats;
 import java.time.Duration;
@@ -124,8 +125,7 @@ final class RefCalls {
   private boolean tryFail(ActorRef<Object> replyTo, boolean status, Throwable failure) {
     if (status && failure instanceof Rejected rejected) {
       replyTo.tell(DeclaredErrors.toReply(rejected));
-    } else if (VirtualRef.isTemporary(replyTo)
-        || environment.observation().contextOf().apply(replyTo).isPresent()) {
+    } else if (ReplyRef.acceptsFailure(replyTo)) {
       replyTo.tell(new Status.Failure(failure));
     } else if (status) {
       replyTo.tell(StatusReply.error(failure));

@@ -16,7 +16,6 @@ import org.apache.pekko.actor.Nobody$;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
-import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
 
@@ -81,20 +80,6 @@ final class VirtualRef extends InternalActorRef implements MinimalActorRef {
 
   private static ActorRefProvider providerOf(ActorSystem<?> system) {
     return ((ExtendedActorSystem) system.classicSystem()).provider();
-  }
-
-  /**
-   * Returns whether a reference is the temporary reference of a Pekko ask on this node, or a
-   * temporary reference of an ask or a mesh call on another node. These references are not actors,
-   * and they fail their operation when they receive a {@code Status.Failure}.
-   */
-  static boolean isTemporary(org.apache.pekko.actor.typed.ActorRef<?> reference) {
-    ActorRef classic = Adapter.toClassic(reference);
-    if (classic instanceof InternalActorRef remote && !remote.isLocal()) {
-      ActorPath parent = remote.path().parent();
-      return parent.equals(parent.root().child("temp"));
-    }
-    return classic instanceof PromiseActorRef;
   }
 
   <T> org.apache.pekko.actor.typed.ActorRef<T> typed() {

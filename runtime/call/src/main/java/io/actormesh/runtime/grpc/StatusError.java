@@ -54,13 +54,22 @@ public final class StatusError extends RuntimeException {
 
   /** Returns the status in the message of a failed call, or null if it has none. */
   public static @Nullable StatusError of(FailureCode code, String message) {
+    StatusError chosen = parse(message);
+    if (chosen == null) {
+      return null;
+    }
+    boolean serverError = chosen.status.isServerError();
+    return code == (serverError ? FailureCode.SERVICE_FAILED : FailureCode.REJECTED)
+        ? chosen
+        : null;
+  }
+
+  /** Returns the status with which a text starts, or null if it has none. */
+  public static @Nullable StatusError parse(String message) {
     if (message.startsWith(PREFIX)) {
       for (GrpcStatus status : GrpcStatus.values()) {
         String prefix = PREFIX + status + "] ";
-        if (status != GrpcStatus.OK
-            && message.startsWith(prefix)
-            && code
-                == (status.isServerError() ? FailureCode.SERVICE_FAILED : FailureCode.REJECTED)) {
+        if (status != GrpcStatus.OK && message.startsWith(prefix)) {
           return new StatusError(status, message.substring(prefix.length()));
         }
       }

@@ -7,6 +7,8 @@ import io.actormesh.throttle.Gcra;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,9 @@ final class ServiceErrors {
   private static final long LOG_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final long LOG_BURST_NANOS = 100 * LOG_INTERVAL_NANOS;
+
+  /** The start of the message of a {@code MeshFailure}: its code, service and operation. */
+  private static final Pattern NESTED_FAILURE = Pattern.compile("(MESH-[A-Z-]+): ([\\w./-]+): ");
 
   private final Ticker ticker;
   private final Predicate<String> external;
@@ -63,8 +68,7 @@ final class ServiceErrors {
 
   private ProblemDetails logAndHide(ProblemDetails problem, String requestId) {
     FailureCode code = problem.code();
-    String summary =
-        problem.chosenStatus() == null ? code.meaning() : "The service reported a server error.";
+    String summary = summarize(problem);
     if (!tryAcquireLine()) {
       return problem.withDetail(
           summary + " See the node's log for the causes of similar failures.");
@@ -78,6 +82,17 @@ final class ServiceErrors {
         problem.detail());
     return problem.withDetail(
         summary + " For the cause, search the node's log for request ID " + requestId + ".");
+  }
+
+  /** Describes a failure without its message. A nested call is named by its target and code. */
+  private static String summarize(ProblemDetails problem) {
+    if (problem.chosenStatus() == null) {
+      return problem.code().meaning();
+    }
+    Matcher nested = NESTED_FAILURE.matcher(problem.detail());
+    return nested.lookingAt()
+        ? "A nested call to " + nested.group(2) + " failed with " + nested.group(1) + "."
+        : "The service reported a server error.";
   }
 
   private boolean tryAcquireLine() {

@@ -347,10 +347,15 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   public void reply(Object message) {
     Refusal relayed = RelayedFailures.toRefusal(message, inbound.values().delivery() != null);
     if (relayed != null) {
-      fail(relayed, Limiter.Outcome.IGNORED);
+      relay(relayed);
     } else if (guard == null || !guard.onReply(message)) {
       complete(message);
     }
+  }
+
+  /** Fails this call with a failure that the service has sent instead of a reply. */
+  void relay(Refusal refusal) {
+    fail(refusal, Limiter.Outcome.IGNORED);
   }
 
   /** Completes the call with the reply of an earlier call that had the same idempotency key. */

@@ -17,6 +17,7 @@ import org.apache.pekko.dispatch.sysmsg.DeathWatchNotification;
 import org.apache.pekko.dispatch.sysmsg.SystemMessage;
 import org.apache.pekko.dispatch.sysmsg.Unwatch;
 import org.apache.pekko.dispatch.sysmsg.Watch;
+import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.collection.Iterator;
 
@@ -77,6 +78,24 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
     this.call = call;
   }
 
+  /**
+   * Returns whether a reference belongs to a call or to a Pekko ask, on any node. These references
+   * are not actors, and they fail their operation when they receive a {@code Status.Failure}.
+   */
+  public static boolean acceptsFailure(org.apache.pekko.actor.typed.ActorRef<?> reference) {
+    if (isRemote(reference)) {
+      ActorPath parent = reference.path().parent();
+      return parent.equals(parent.root().child("temp"));
+    }
+    ActorRef classic = Adapter.toClassic(reference);
+    return classic instanceof ReplyRef || classic instanceof PromiseActorRef;
+  }
+
+  /** Returns whether the messages to a reference are serialized and sent to another node. */
+  public static boolean isRemote(org.apache.pekko.actor.typed.ActorRef<?> reference) {
+    return Adapter.toClassic(reference) instanceof InternalActorRef target && !target.isLocal();
+  }
+
   public org.apache.pekko.actor.typed.ActorRef<Object> typed() {
     return Adapter.toTyped(this);
   }
@@ -128,8 +147,8 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
       throw InvalidMessageException.apply("Message is null");
     }
     if (message instanceof Status.Failure failure) {
-      // A client's ActorRef sends this if the service has delegated the call and that call failed.
-      call.fail(RefusalMessages.failed(failure.cause()), Limiter.Outcome.IGNORED);
+      // MeshReplies sends this, and so does a client's ActorRef if a delegated call has failed.
+      FailureReplies.send(call, failure.cause());
       return;
     }
     call.reply(message);

@@ -93,15 +93,21 @@ public final class ReplySender {
 
   private SendResult trySend(
       InboundCall call, Object reply, InstanceStreams streams, int maxBytes, LoadReport load) {
+    // An operation with a plain reply type can also pass on a rejection, through MeshReplies.
+    if (reply instanceof StatusReply<?> status && status.isError()) {
+      return sendError(call, DeclaredErrors.textOf(errors, status.getError()), maxBytes, load);
+    }
     if (kind != ReplyKind.STATUS) {
       return sendValue(call, reply, streams, maxBytes, load);
     }
-    if (!(reply instanceof StatusReply<?> status)) {
-      return wrongType(call, "a StatusReply", reply, load);
-    }
-    return status.isError()
-        ? sendError(call, DeclaredErrors.textOf(errors, status.getError()), maxBytes, load)
-        : sendValue(call, status.getValue(), streams, maxBytes, load);
+    return reply instanceof StatusReply<?> status
+        ? sendValue(call, status.getValue(), streams, maxBytes, load)
+        : wrongType(call, "a StatusReply", reply, load);
+  }
+
+  /** Returns whether the contract declares the exception's class as an error type. */
+  boolean declares(Throwable error) {
+    return errors.values().stream().anyMatch(type -> type.rawType() == error.getClass());
   }
 
   @SuppressWarnings("unchecked") // The type of each element is checked when it is emitted.

@@ -1,23 +1,28 @@
 package io.actormesh.runtime.host.refusal;
 
 import io.actormesh.runtime.failure.DeadlineExceeded;
-import io.actormesh.runtime.failure.Draining;
 import io.actormesh.runtime.failure.EndpointLost;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.NoRoute;
 import io.actormesh.runtime.failure.Overloaded;
-import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.remote.serialization.ThrowableNotSerializableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a failure of the mesh or of a gRPC service that a service has passed on as {@code
- * StatusReply.error}. The caller must not mistake it for a decision of the service.
+ * Classifies the exceptions that a service passes on, as {@code StatusReply.error} or through
+ * {@code MeshReplies}. The caller must not mistake a failure of the mesh or of a gRPC service for a
+ * decision of the service.
  */
 public final class RelayedFailures {
   private RelayedFailures() {}
@@ -29,10 +34,87 @@ public final class RelayedFailures {
    *     failure as a rejection unless it is an outage
    */
   public static @Nullable Refusal toRefusal(Object reply, boolean inDelivery) {
-    if (!(reply instanceof StatusReply<?> status) || !status.isError()) {
-      return null;
+    return reply instanceof StatusReply<?> status && status.isError()
+        ? ofErrorReply(unwrap(status.getError()), inDelivery)
+        : null;
+  }
+
+  /** Returns the failure for an exception that is not a {@linkplain #isRejection rejection}. */
+  public static Refusal ofException(Throwable error, boolean inDelivery) {
+    Refusal relayed = ofErrorReply(error, inDelivery);
+    if (relayed != null) {
+      return relayed;
     }
-    Throwable error = StageFailures.unwrap(status.getError());
+    if (error instanceof MeshFailure failure) {
+      return outage(statusOf(failure));
+    }
+    if (error instanceof TimeoutException) {
+      // The service may have waited for itself, so this failure counts against the instance.
+      var timeout = new StatusError(GrpcStatus.DEADLINE_EXCEEDED, RefusalMessages.describe(error));
+      return Refusal.of(RefusalReason.FAILED, StatusError.textOf(timeout));
+    }
+    return RefusalMessages.failed(error);
+  }
+
+  /** Returns whether an exception is the deliberate rejection of a request by any service. */
+  public static boolean isRejection(Throwable error) {
+    StatusError chosen = StatusError.of(error);
+    return chosen == null
+        ? error instanceof Rejected || error instanceof StatusReply.ErrorMessage
+        : !chosen.status().isServerError();
+  }
+
+  /** Returns the error reply for an exception. A rejection keeps its original message and type. */
+  public static <T> StatusReply<T> toErrorReply(Throwable failure) {
+    Throwable error = unwrap(failure);
+    return error instanceof Rejected rejected
+        ? DeclaredErrors.toReply(rejected)
+        : StatusReply.error(error);
+  }
+
+  /**
+   * Returns the exception to send to a reply reference on another node. Pekko transmits only its
+   * class name and message, from which {@link #restore} must recover the classification.
+   */
+  public static Throwable forRemote(Throwable error) {
+    StatusError chosen = StatusError.of(error);
+    if (chosen != null) {
+      return chosen;
+    }
+    if (error instanceof Rejected rejected) {
+      return new StatusReply.ErrorMessage(rejected.detail().message());
+    }
+    return error instanceof MeshFailure failure ? statusOf(failure) : error;
+  }
+
+  /** Returns the exception that a reply reference has received, which may be from another node. */
+  public static Throwable restore(Throwable received) {
+    if (!(received instanceof ThrowableNotSerializableException remote)) {
+      return unwrap(received);
+    }
+    String message = String.valueOf(remote.originalMessage());
+    if (remote.originalClassName().equals(StatusReply.ErrorMessage.class.getName())) {
+      return new StatusReply.ErrorMessage(message);
+    }
+    StatusError chosen =
+        remote.originalClassName().equals(StatusError.class.getName())
+            ? StatusError.parse(message)
+            : null;
+    return chosen == null
+        ? new IllegalStateException(remote.originalClassName() + " on another node: " + message)
+        : chosen;
+  }
+
+  /** Returns an exception without the wrappers that futures have added. */
+  public static Throwable unwrap(Throwable failure) {
+    return StoreFailures.causes(failure).stream()
+        .filter(
+            each -> !(each instanceof CompletionException || each instanceof ExecutionException))
+        .findFirst()
+        .orElse(failure);
+  }
+
+  private static @Nullable Refusal ofErrorReply(Throwable error, boolean inDelivery) {
     StatusError chosen = StatusError.of(error);
     if (chosen != null) {
       return chosen.status().isServerError() ? outage(chosen) : null;
@@ -57,16 +139,20 @@ public final class RelayedFailures {
     if (failure.code().httpStatus() < 500 && failure.code() != FailureCode.RATE_LIMIT) {
       return null;
     }
-    boolean temporary =
-        failure instanceof NoRoute
-            || failure instanceof Overloaded
-            || failure instanceof EndpointLost
-            || failure instanceof DeadlineExceeded
-            || failure instanceof Draining;
-    return outage(
-        new StatusError(
-            temporary ? GrpcStatus.UNAVAILABLE : GrpcStatus.INTERNAL,
-            String.valueOf(failure.getMessage())));
+    return outage(statusOf(failure));
+  }
+
+  /** Returns the status of a call whose nested call has failed. */
+  private static StatusError statusOf(MeshFailure nested) {
+    boolean unavailable =
+        nested instanceof NoRoute
+            || nested instanceof Overloaded
+            || nested instanceof EndpointLost
+            || nested.code().httpStatus() == 503;
+    GrpcStatus status = unavailable ? GrpcStatus.UNAVAILABLE : GrpcStatus.INTERNAL;
+    return new StatusError(
+        nested instanceof DeadlineExceeded ? GrpcStatus.DEADLINE_EXCEEDED : status,
+        String.valueOf(nested.getMessage()));
   }
 
   private static Refusal outage(StatusError error) {

@@ -121,8 +121,8 @@ final class DeduplicatedOperation {
    */
   KeyEntry withReply(KeyEntry entry, Object message, int maxBytes) {
     KeyEntry replied;
-    if (statusReply && ((StatusReply<?>) message).isError()) {
-      String text = DeclaredErrors.textOf(errors, ((StatusReply<?>) message).getError());
+    if (message instanceof StatusReply<?> status && status.isError()) {
+      String text = DeclaredErrors.textOf(errors, status.getError());
       replied = entry.with(Status.REJECTED, ByteString.fromString(text));
     } else {
       Object value = statusReply ? ((StatusReply<?>) message).getValue() : message;
@@ -150,8 +150,7 @@ final class DeduplicatedOperation {
           Object value = entry.isErased() ? onlyReply : replies.decode(entry.reply().toArray());
           yield statusReply && value != null ? StatusReply.success(value) : value;
         }
-        case REJECTED ->
-            statusReply ? DeclaredErrors.toReply(errors, entry.reply().utf8String()) : null;
+        case REJECTED -> DeclaredErrors.toReply(errors, entry.reply().utf8String());
         case APPLIED, POSSIBLY_APPLIED -> null;
       };
     } catch (CodecException incompatible) {

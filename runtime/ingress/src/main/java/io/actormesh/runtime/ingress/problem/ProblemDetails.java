@@ -58,6 +58,10 @@ public record ProblemDetails(
         new Builder(
             failure.code(), chosen == null ? failure.detail().message() : chosen.description());
     builder.chosenStatus = chosen == null ? null : chosen.status();
+    if (builder.chosenStatus == GrpcStatus.UNAVAILABLE
+        || builder.chosenStatus == GrpcStatus.DEADLINE_EXCEEDED) {
+      builder.status = builder.chosenStatus.httpStatus();
+    }
     builder.service = failure.service();
     builder.operation = failure.operation();
     builder.attempts = failure.attempts();
