@@ -5,6 +5,7 @@ import io.actormesh.router.CallAttribute;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.limit.CallerBytes;
@@ -79,6 +80,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   /** The parent call on whose behalf this call is made, or null. */
   public final @Nullable CallContext parentContext;
+
+  /** This call's entry among the nested calls of its parent, or null if it has none. */
+  public NestedCalls.@Nullable Entry nestedEntry;
 
   public final ServicePolicy service;
   public final OperationPolicy policy;

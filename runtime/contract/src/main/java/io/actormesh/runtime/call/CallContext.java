@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     unless the call handles an event or a topic message
  * @param inherited an opaque value that holds further values that nested calls inherit, such as the
  *     {@link #requestId}
+ * @param nestedCalls an opaque value in which nested calls record their state, or null
  */
 public record CallContext(
     String service,
@@ -39,7 +40,8 @@ public record CallContext(
     @Nullable String identity,
     Baggage baggage,
     @Nullable DeliveryContext delivery,
-    InheritedValues inherited) {
+    InheritedValues inherited,
+    @Nullable NestedCalls nestedCalls) {
 
   /**
    * Creates a context.
@@ -48,6 +50,39 @@ public record CallContext(
    */
   @ApiStatus.Internal
   public CallContext {}
+
+  /**
+   * Creates a context that does not track its nested calls.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public CallContext(
+      String service,
+      String operation,
+      String caller,
+      Priority priority,
+      long deadlineNanos,
+      int attempt,
+      @Nullable TraceContext trace,
+      @Nullable String identity,
+      Baggage baggage,
+      @Nullable DeliveryContext delivery,
+      InheritedValues inherited) {
+    this(
+        service,
+        operation,
+        caller,
+        priority,
+        deadlineNanos,
+        attempt,
+        trace,
+        identity,
+        baggage,
+        delivery,
+        inherited,
+        null);
+  }
 
   /** Creates the context of a call that is not part of a delivery. */
   public CallContext(
@@ -115,5 +150,16 @@ public record CallContext(
   @Override
   public @Nullable DeliveryContext delivery() {
     return delivery;
+  }
+
+  /**
+   * Returns the state of the nested calls, or null if it is not tracked.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public @Nullable NestedCalls nestedCalls() {
+    return nestedCalls;
   }
 }

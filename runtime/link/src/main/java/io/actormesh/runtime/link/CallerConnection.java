@@ -237,8 +237,12 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   void expire(OutboundCall call) {
     remove(call);
     recall(call);
-    CallCompletion.failed(
-        call, LinkFailure.DEADLINE, call.written, "No response from " + lane.describePeer());
+    if (call.timeoutCause == null) {
+      CallCompletion.failed(
+          call, LinkFailure.DEADLINE, call.written, "No response from " + lane.describePeer());
+    } else {
+      CallCompletion.refused(call, call.timeoutCause, LoadReport.NONE);
+    }
   }
 
   /** Sends a CLOSE frame with the reason, closes the channel and fails all in-flight calls. */
@@ -291,6 +295,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       case FrameType.REPLY -> onReply(flags, body);
       case FrameType.CHUNK -> onChunk(flags, body);
       case FrameType.REFUSE -> onRefuse(flags, body);
+      case FrameType.TIMEOUT_CAUSE -> onTimeoutCause(flags, body);
       case FrameType.ACCEPTED -> onAccepted(body);
       case FrameType.CREDIT ->
           credits.grant(FrameFields.readVarint(body), FrameFields.readVarint(body));
@@ -416,6 +421,15 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     boolean nested = (flags & FrameType.NESTED) != 0;
     CallCompletion.refused(
         call, new Refusal(reason, detail, retryAfterMillis, nested, limit), load);
+  }
+
+  private void onTimeoutCause(int flags, ByteBuf body) {
+    OutboundCall call = table.get(body.readLong());
+    String detail = FrameFields.readText(body);
+    if (call != null) {
+      boolean nested = (flags & FrameType.NESTED) != 0;
+      call.timeoutCause = new Refusal(RefusalReason.UNANSWERED, detail, 0, nested);
+    }
   }
 
   private void onAccepted(ByteBuf body) {

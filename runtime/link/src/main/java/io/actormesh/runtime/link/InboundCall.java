@@ -161,6 +161,14 @@ public abstract class InboundCall {
   public abstract boolean refuse(Refusal refusal, LoadReport load);
 
   /**
+   * Sends the failure that a remote caller reports if its own timer ends this running call. It
+   * replaces any earlier announcement, and does not complete the call.
+   *
+   * @param nested whether a downstream call is the cause
+   */
+  public void announceTimeout(String detail, boolean nested) {}
+
+  /**
    * Registers a listener that runs at most once, when the caller recalls (cancels) the call or the
    * connection closes. The call then does not need to be run. The listener runs on the link's
    * thread, or immediately if the call has already been recalled.

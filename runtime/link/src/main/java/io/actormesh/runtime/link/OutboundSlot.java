@@ -65,6 +65,9 @@ abstract class OutboundSlot {
   int wheelSlot = DeadlineWheel.NOT_IN_WHEEL;
   long dueNanos;
 
+  /** The failure that the server has announced for the deadline, or null. */
+  @Nullable Refusal timeoutCause;
+
   /** Records the times reported by the serving node. Called before the call is completed. */
   final void recordServerTimes(int queued, int served) {
     queuedMicros = queued;

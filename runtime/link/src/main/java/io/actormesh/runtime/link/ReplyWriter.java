@@ -70,6 +70,21 @@ final class ReplyWriter {
     }
   }
 
+  /** Sends a TIMEOUT_CAUSE frame unless the call has completed. May be called from any thread. */
+  void announceTimeout(ServerCall call, String detail, boolean nested) {
+    try {
+      loop.execute(
+          () -> {
+            if (!closed && call.isOpen()) {
+              writer.timeoutCause(outbox.nextFrameBuffer(), call.id(), detail, nested);
+              write();
+            }
+          });
+    } catch (RejectedExecutionException shutDown) {
+      // The event loop has stopped, so the connection is closed.
+    }
+  }
+
   /** Reserves memory for an encoded reply. Returns null on success, or the call's failure. */
   @Nullable Refusal tryCharge(ServerCall call, int bytes) {
     if (bytes > context.limits().maxPayloadBytes()) {

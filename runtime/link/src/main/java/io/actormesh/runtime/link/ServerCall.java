@@ -269,6 +269,11 @@ final class ServerCall extends InboundCall {
   }
 
   @Override
+  public void announceTimeout(String detail, boolean nested) {
+    connection.announceTimeout(this, detail, nested);
+  }
+
+  @Override
   public void onRecall(Runnable callback) {
     Runnable previous = LISTENER.get(this);
     while (previous != RECALLED) {

@@ -92,6 +92,10 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
     replies.add(call);
   }
 
+  void announceTimeout(ServerCall call, String detail, boolean nested) {
+    replies.announceTimeout(call, detail, nested);
+  }
+
   @Nullable Refusal tryChargeReply(ServerCall call, int bytes) {
     return replies.tryCharge(call, bytes);
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client.layer;
 
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
@@ -12,11 +13,12 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeStats;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layer that records completed calls in metrics, recent failures and live taps. If a call fails
  * because of overload, this layer also records that the parent call's operation has an overloaded
- * dependency.
+ * dependency. It also maintains the {@link NestedCalls} of the parent call.
  *
  * <p>Per-endpoint statistics are updated by each attempt. This layer updates them only for calls
  * that fail without any attempt.
@@ -42,13 +44,31 @@ final class ObservationLayer implements CallLayer {
 
   @Override
   public void enter(Call<?> call, NextLayer next) {
+    NestedCalls siblings = siblingsOf(call);
+    if (siblings != null) {
+      call.nestedEntry =
+          siblings.onStarted(call.target.key().service(), call.operation(), call.startedNanos);
+    }
     next.forward(call);
+  }
+
+  private static @Nullable NestedCalls siblingsOf(Call<?> call) {
+    return call.parentContext == null ? null : call.parentContext.nestedCalls();
   }
 
   @Override
   public void leave(Call<?> call) {
     Outcome outcome = call.outcome();
     MeshFailure failure = outcome == null ? null : outcome.failure();
+    NestedCalls siblings = siblingsOf(call);
+    if (siblings != null && call.nestedEntry != null) {
+      // The parent does not wait for a call that it has canceled.
+      siblings.onCompleted(
+          call.nestedEntry,
+          failure == null || failure.code() == FailureCode.CANCELLED
+              ? null
+              : failure.code().code());
+    }
     if (tapPublisher.hasOpenTaps()) {
       tapPublisher.publish(call, failure, ticker.nowNanos());
     }

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.host.instance;
 
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -15,7 +17,7 @@ import java.util.function.Predicate;
  * <p>A started call keeps its permit after the deadline until the service replies. Otherwise too
  * many calls would be admitted to a service that cannot keep up. If there is no reply, the permit
  * is released once the call is overdue by its original timeout or by one second, whichever is
- * longer.
+ * longer. It is released immediately if a restart or a nested call explains the missing reply.
  */
 final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
 
@@ -27,6 +29,11 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       Refusal.of(RefusalReason.UNANSWERED, "the service did not reply before the deadline");
 
   private static final long MIN_OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * The maximum time before the deadline at which a remote caller learns the cause of a timeout.
+   */
+  private static final long MAX_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final long now;
   private final AtomicLong unanswered;
@@ -60,6 +67,9 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       return;
     }
     callsRemain = true;
+    if (call.state() == CallState.STARTED && !call.inbound.local()) {
+      announceTimeout(call);
+    }
     if (queued && call.arrivedNanos() - oldestArrivalNanos < 0) {
       oldestArrivalNanos = call.arrivedNanos();
     }
@@ -69,12 +79,11 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
     if (expire(call)) {
       return;
     }
-    Class<?> actorFailure = call.actorFailure();
-    if (call.markOverdue(
-        actorFailure == null ? UNANSWERED : RefusalMessages.lostInRestart(actorFailure))) {
+    Refusal timeout = call.state() == CallState.STARTED ? timeoutOf(call) : UNANSWERED;
+    if (call.markOverdue(timeout)) {
       unanswered.incrementAndGet();
     }
-    if (actorFailure != null) {
+    if (call.actorFailure() != null || timeout.nested()) {
       // The service has probably forgotten the call, which therefore does not indicate overload.
       call.releaseIfOverdue(Limiter.Outcome.IGNORED);
     }
@@ -83,6 +92,41 @@ final class DeadlineSweep<C> implements Consumer<HostedCall<C>> {
       call.releaseIfOverdue(Limiter.Outcome.DROPPED);
     }
     callsRemain |= call.state() == CallState.OVERDUE;
+  }
+
+  /**
+   * Sends the cause of an impending timeout in advance. A remote caller has its own timer, and
+   * waits only a few milliseconds for the failure that this node sends at the deadline.
+   */
+  private void announceTimeout(HostedCall<C> call) {
+    if (call.timeLeftNanos(now) < Math.min(MAX_NOTICE_NANOS, halfTimeoutNanos(call))) {
+      Refusal timeout = timeoutOf(call);
+      if (!timeout.equals(Objects.requireNonNullElse(call.announcedTimeout, UNANSWERED))) {
+        call.announcedTimeout = timeout;
+        call.inbound.announceTimeout(timeout.detail(), timeout.nested());
+      }
+    }
+  }
+
+  /** Returns the failure of a started call that has no reply at its deadline. */
+  static Refusal timeoutOf(HostedCall<?> call) {
+    Class<?> actorFailure = call.actorFailure();
+    if (actorFailure != null) {
+      return RefusalMessages.lostInRestart(actorFailure);
+    }
+    NestedCalls nestedCalls = call.context().nestedCalls();
+    NestedCalls.Summary summary = nestedCalls == null ? null : nestedCalls.summary();
+    if (summary == null) {
+      return UNANSWERED;
+    }
+    // An instance that has used most of the time before the nested call is itself too slow.
+    boolean nested = summary.sinceNanos() - call.arrivedNanos() < halfTimeoutNanos(call);
+    return new Refusal(
+        RefusalReason.UNANSWERED, UNANSWERED.detail() + "; " + summary.text(), 0, nested);
+  }
+
+  private static long halfTimeoutNanos(HostedCall<?> call) {
+    return (call.deadlineNanos() - call.arrivedNanos()) / 2;
   }
 
   /** Expires a call if it is still queued. Returns true if the call was expired. */

@@ -3,6 +3,7 @@ package io.actormesh.runtime.host.instance;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.host.instance.ReplySender.SendResult;
 import io.actormesh.runtime.host.refusal.RelayedFailures;
@@ -72,6 +73,9 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
 
   /** The guard of a deduplicated call. It is set before the behavior receives the message. */
   private @Nullable ReplyGuard guard;
+
+  /** The timeout that was last announced to the caller, or null. Only the sweep accesses it. */
+  @Nullable Refusal announcedTimeout;
 
   /** A failure that takes effect at the given time unless the call has been answered. */
   private record PendingFailure(Refusal refusal, long dueNanos) {}
@@ -355,7 +359,13 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
 
   /** Fails this call with a failure that the service has sent instead of a reply. */
   void relay(Refusal refusal) {
-    fail(refusal, Limiter.Outcome.IGNORED);
+    // A nested call inherits the deadline, so its timeout races with the sweep. Both must give the
+    // caller the same result.
+    boolean timedOut =
+        refusal.nested()
+            && refusal.reason() == RefusalReason.FAILED
+            && isExpired(instance.nowNanos());
+    fail(timedOut ? DeadlineSweep.timeoutOf(this) : refusal, Limiter.Outcome.IGNORED);
   }
 
   /** Completes the call with the reply of an earlier call that had the same idempotency key. */
@@ -462,7 +472,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
         inbound.identity(),
         inbound.values().baggage(),
         delivery == null ? null : DeliveryScope.within(delivery),
-        inbound.values().inherited());
+        inbound.values().inherited(),
+        oneWay() ? null : new NestedCalls());
   }
 
   /**

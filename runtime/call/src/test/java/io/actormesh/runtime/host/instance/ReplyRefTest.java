@@ -1,11 +1,13 @@
 package io.actormesh.runtime.host.instance;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.call.NestedCalls;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.host.Probe.Command;
@@ -121,6 +123,21 @@ class ReplyRefTest {
     assertThat(mesh.status().started()).isZero();
     assertThat(mesh.counters.lateReplies).hasValue(1);
     assertThat(ref.provider().resolveActorRef(path)).isNotSameAs(ref);
+  }
+
+  @Test
+  void callThatTimesOutAfterNestedFailureReleasesItsPermit() {
+    mesh.serve(this::storingReplyRefs);
+    FakeCall call = mesh.call(mesh.say("x").withTimeout(HostFixture.SHORT_DEADLINE));
+    await().until(() -> !refs.isEmpty());
+    ReplyRef ref = (ReplyRef) Adapter.toClassic(refs.get(0));
+    NestedCalls nested = requireNonNull(ref.context().nestedCalls());
+    nested.onCompleted(nested.onStarted("back", "find", call.arrivedNanos()), "MESH-NO-ROUTE");
+
+    mesh.skipToDeadline(call);
+
+    assertThat(call.awaitRefusal()).isEqualTo(RefusalReason.UNANSWERED);
+    await().until(() -> mesh.status().started() == 0);
   }
 
   @Test

@@ -79,6 +79,9 @@ public final class FrameType {
   /** The ID of the request that led to the next CALL frame. Always optional. */
   public static final int REQUEST_ID = 20;
 
+  /** Carries the failure to report if a running call exceeds its deadline. Always optional. */
+  public static final int TIMEOUT_CAUSE = 23;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
@@ -127,7 +130,8 @@ public final class FrameType {
   public static final int STREAM = 0x20;
 
   /**
-   * A flag of REFUSE frames, set if the service failed because one of its downstream calls failed.
+   * A flag of REFUSE and TIMEOUT_CAUSE frames, set if the service failed because one of its
+   * downstream calls failed.
    */
   public static final int NESTED = 0x40;
 

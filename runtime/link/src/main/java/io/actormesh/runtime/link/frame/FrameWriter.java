@@ -87,6 +87,14 @@ public final class FrameWriter {
     end(out, start);
   }
 
+  public void timeoutCause(ByteBuf out, long id, String detail, boolean nested) {
+    int start =
+        begin(out, FrameType.TIMEOUT_CAUSE, FrameType.OPTIONAL | (nested ? FrameType.NESTED : 0));
+    out.writeLong(id);
+    FrameFields.writeText(out, truncate(detail));
+    end(out, start);
+  }
+
   /** Writes the optional last field of a REFUSE frame. Older nodes ignore this field. */
   private static void writeLimit(ByteBuf out, @Nullable LimitReached limit) {
     if (limit != null) {

@@ -1,0 +1,101 @@
+package io.actormesh.runtime.call;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nested calls that can explain why a call has no reply: those in flight, and the last one that
+ * failed. This class is thread-safe. Only the nested calls of one parent share its lock.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class NestedCalls {
+
+  /** A nested call. The calls in flight form a doubly linked list, in the order of their start. */
+  public static final class Entry {
+    private final String service;
+    private final String operation;
+    private final long startedNanos;
+    private @Nullable Entry previous;
+    private @Nullable Entry next;
+
+    private Entry(String service, String operation, long startedNanos) {
+      this.service = service;
+      this.operation = operation;
+      this.startedNanos = startedNanos;
+    }
+
+    private String describe(String state) {
+      return "its call to " + service + "/" + operation + " " + state;
+    }
+  }
+
+  /**
+   * A description of the nested calls.
+   *
+   * @param text the targets and the error code. It has no error message, because the ingress shows
+   *     it to external clients
+   * @param sinceNanos the earliest start of a described call
+   */
+  public record Summary(String text, long sinceNanos) {}
+
+  private @Nullable Entry first;
+  private @Nullable Entry last;
+  private @Nullable Entry failed;
+  private @Nullable String failureCode;
+
+  /** Records the start of a call. The result must be passed to {@link #onCompleted} once. */
+  public synchronized Entry onStarted(String service, String operation, long nowNanos) {
+    Entry entry = new Entry(service, operation, nowNanos);
+    entry.previous = last;
+    if (last == null) {
+      first = entry;
+    } else {
+      last.next = entry;
+    }
+    last = entry;
+    return entry;
+  }
+
+  /**
+   * Records the completion of a call.
+   *
+   * @param code the error code, or null if the call has not failed
+   */
+  public synchronized void onCompleted(Entry entry, @Nullable String code) {
+    if (entry.previous == null) {
+      first = entry.next;
+    } else {
+      entry.previous.next = entry.next;
+    }
+    if (entry.next == null) {
+      last = entry.previous;
+    } else {
+      entry.next.previous = entry.previous;
+    }
+    entry.previous = null;
+    entry.next = null;
+    if (code != null) {
+      failed = entry;
+      failureCode = code;
+    }
+  }
+
+  /** Describes the last failure and the oldest call in flight. Returns null if neither exists. */
+  public synchronized @Nullable Summary summary() {
+    if (failed == null) {
+      return first == null
+          ? null
+          : new Summary(first.describe("was in flight"), first.startedNanos);
+    }
+    String failure = failed.describe("failed with " + failureCode);
+    return first == null
+        ? new Summary(failure, failed.startedNanos)
+        : new Summary(
+            failure + ", and " + first.describe("was in flight"),
+            first.startedNanos - failed.startedNanos < 0
+                ? first.startedNanos
+                : failed.startedNanos);
+  }
+}
