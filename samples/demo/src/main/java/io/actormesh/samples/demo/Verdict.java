@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 record Verdict(Kind kind, String code, String started, String detail) {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  private static final Pattern CODE = Pattern.compile("MESH-[A-Z]+(?:-[A-Z]+)*");
+
+  /** An error code. If a service has passed on a failure, group 1 is the code of its cause. */
+  private static final Pattern CODE =
+      Pattern.compile("(?:MESH-SERVICE-FAILED: \\[grpc-status \\w+] )?(MESH-[A-Z]+(?:-[A-Z]+)*)");
 
   static Verdict of(HttpConnection.Response response, @Nullable Order order) {
     if (response.status() < 300) {
@@ -45,13 +48,12 @@ record Verdict(Kind kind, String code, String started, String detail) {
 
   /**
    * Classifies a {@code MESH-REJECTED} response. The rejection counts as a mesh failure if its
-   * detail message contains an error code, which checkout and pricing add when a downstream call
-   * fails.
+   * detail message contains an error code, which checkout adds when a downstream call fails.
    */
   private static Verdict rejected(String detail, @Nullable Order order) {
     Matcher inner = CODE.matcher(detail);
     if (inner.find()) {
-      return new Verdict(Kind.FAILED, inner.group(), "maybe", detail);
+      return new Verdict(Kind.FAILED, inner.group(1), "maybe", detail);
     }
     return order != null && order.tooLarge()
         ? new Verdict(Kind.REJECTED, "", "", detail)

@@ -4,6 +4,7 @@ import com.google.protobuf.StringValue;
 import io.actormesh.grpc.client.GrpcClient;
 import io.actormesh.grpc.client.GrpcMethod;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.ServiceClients;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -36,15 +37,8 @@ public final class Greeter {
 
   private static Behavior<Command> onGreet(Greet greet, GrpcClient translator) {
     CompletableFuture<StringValue> text = translator.call(TRANSLATE, StringValue.of(greet.name()));
-    var unused =
-        text.whenComplete(
-            (reply, failure) ->
-                greet
-                    .replyTo()
-                    .tell(
-                        failure == null
-                            ? StatusReply.success(new Greeting(reply.getValue()))
-                            : StatusReply.error(failure)));
+    MeshReplies.replyWithStatus(
+        greet.replyTo(), text.thenApply(reply -> new Greeting(reply.getValue())));
     return Behaviors.same();
   }
 }

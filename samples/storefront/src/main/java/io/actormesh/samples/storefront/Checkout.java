@@ -1,26 +1,28 @@
 package io.actormesh.samples.storefront;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.samples.storefront.Inventory.Reserved;
 import io.actormesh.samples.storefront.Orders.Step;
 import io.actormesh.samples.storefront.Pricing.Price;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The checkout service. It reserves the items of an order, calculates the total price, and cancels
  * the reservation if pricing fails. Each step is recorded in {@link Orders}, which streams the
  * order's progress to clients.
  */
-public final class Checkout {
+public record Checkout(Stock stock, Prices prices, History history) {
 
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("checkout", Command.class);
@@ -53,27 +55,8 @@ public final class Checkout {
    */
   public record Receipt(String orderId, String warehouse, long cents) {}
 
-  /** Messages that the actor sends to itself. They are not part of the contract. */
-  private sealed interface Internal extends Command {}
-
-  private record ReserveResult(
-      PlaceOrder order, @Nullable Reserved reserved, @Nullable Throwable failure)
-      implements Internal {}
-
-  private record QuoteResult(
-      PlaceOrder order, Reserved reserved, @Nullable Price price, @Nullable Throwable failure)
-      implements Internal {}
-
-  private record HistoryWritten(PlaceOrder order, StatusReply<Receipt> reply) implements Internal {}
-
-  private record PutBackResult(PlaceOrder order, @Nullable Throwable failure) implements Internal {}
-
   /** The inventory operations that checkout depends on. */
   public interface Stock {
-    /**
-     * Reserves the items of an order. The call inherits the call context, such as the deadline, of
-     * the checkout request that is being processed.
-     */
     CompletionStage<Reserved> reserve(String orderId, List<Line> lines);
 
     /**
@@ -86,13 +69,7 @@ public final class Checkout {
   /** The pricing operation that checkout depends on. */
   @FunctionalInterface
   public interface Prices {
-    /**
-     * Calculates the total price of the given order lines.
-     *
-     * @param onBehalfOf the {@code replyTo} of the checkout request, whose call context, such as
-     *     the deadline, the pricing call inherits
-     */
-    CompletionStage<Price> quote(List<Line> lines, ActorRef<?> onBehalfOf);
+    CompletionStage<Price> quote(List<Line> lines);
   }
 
   /** The order history operation that checkout depends on. */
@@ -105,104 +82,56 @@ public final class Checkout {
     CompletionStage<Done> write(PlaceOrder order, Step step, String note);
   }
 
-  private final ActorContext<Command> context;
-  private final Stock stock;
-  private final Prices prices;
-  private final History history;
-
-  private Checkout(ActorContext<Command> context, Stock stock, Prices prices, History history) {
-    this.context = context;
-    this.stock = stock;
-    this.prices = prices;
-    this.history = history;
-  }
+  private static final Logger LOG = LoggerFactory.getLogger(Checkout.class);
 
   public static Behavior<Command> create(Stock stock, Prices prices, History history) {
-    return Behaviors.setup(context -> new Checkout(context, stock, prices, history).behavior());
+    Checkout checkout = new Checkout(stock, prices, history);
+    return Behaviors.receive(Command.class).onMessage(PlaceOrder.class, checkout::onOrder).build();
   }
 
-  private Behavior<Command> behavior() {
-    return Behaviors.receive(Command.class)
-        .onMessage(PlaceOrder.class, this::onPlaceOrder)
-        .onMessage(ReserveResult.class, this::onReserveResult)
-        .onMessage(QuoteResult.class, this::onQuoteResult)
-        .onMessage(HistoryWritten.class, Checkout::onHistoryWritten)
-        .onMessage(PutBackResult.class, this::onPutBackResult)
-        .build();
-  }
-
-  private Behavior<Command> onPlaceOrder(PlaceOrder order) {
-    context.pipeToSelf(
-        stock.reserve(order.orderId(), order.lines()),
-        (reserved, failure) -> new ReserveResult(order, reserved, failure));
+  /** Replies after the final step is recorded, so that the client finds it in the history. */
+  private Behavior<Command> onOrder(PlaceOrder order) {
+    MeshReplies.replyWithStatus(
+        order.replyTo(),
+        stock
+            .reserve(order.orderId(), order.lines())
+            .exceptionallyCompose(failure -> reject(order, "Failed to reserve the items", failure))
+            .thenCompose(reserved -> place(order, reserved.warehouse())));
     return Behaviors.same();
   }
 
-  private Behavior<Command> onReserveResult(ReserveResult result) {
-    PlaceOrder order = result.order();
-    Reserved reserved = result.reserved();
-    if (reserved == null) {
-      reject(order, "Failed to reserve the items", result.failure());
-      return Behaviors.same();
-    }
-    CompletionStage<Done> written = history.write(order, Step.RESERVED, reserved.warehouse());
-    context.pipeToSelf(
-        prices.quote(order.lines(), order.replyTo()).thenCombine(written, (price, done) -> price),
-        (price, failure) -> new QuoteResult(order, reserved, price, failure));
-    return Behaviors.same();
+  private CompletionStage<Receipt> place(PlaceOrder order, String warehouse) {
+    CompletionStage<Done> written = history.write(order, Step.RESERVED, warehouse);
+    return prices
+        .quote(order.lines())
+        .thenCombine(
+            written, (price, done) -> new Receipt(order.orderId(), warehouse, price.cents()))
+        .exceptionallyCompose(failure -> cancel(order, failure))
+        .thenCompose(
+            receipt ->
+                history
+                    .write(order, Step.PLACED, receipt.cents() + " cents")
+                    .thenApply(done -> receipt));
   }
 
-  private Behavior<Command> onQuoteResult(QuoteResult result) {
-    PlaceOrder order = result.order();
-    Price price = result.price();
-    if (price == null) {
-      reject(order, "Failed to calculate the price", result.failure());
-      putBack(order);
-      return Behaviors.same();
-    }
-    Receipt receipt = new Receipt(order.orderId(), result.reserved().warehouse(), price.cents());
-    complete(order, Step.PLACED, price.cents() + " cents", StatusReply.success(receipt));
-    return Behaviors.same();
+  private CompletionStage<Receipt> cancel(PlaceOrder order, Throwable failure) {
+    // A failed call is not retried, because it may have succeeded and would restock items twice.
+    var unused = stock.putBack(order.orderId(), order.lines()).exceptionally(e -> warn(order, e));
+    return reject(order, "Failed to calculate the price", failure);
   }
 
-  private void reject(PlaceOrder order, String problem, @Nullable Throwable failure) {
-    String reason = problem + ": " + (failure == null ? "no reply" : Reasons.of(failure));
-    complete(order, Step.REFUSED, reason, StatusReply.error(reason));
+  private <T> CompletionStage<T> reject(PlaceOrder order, String problem, Throwable failure) {
+    String reason = problem + ": " + Reasons.of(failure);
+    return history
+        .write(order, Step.REFUSED, reason)
+        .thenCompose(done -> CompletableFuture.failedStage(new StatusReply.ErrorMessage(reason)));
   }
 
-  /**
-   * Records the final step and then replies, so that the order's history already contains the step
-   * when the client receives the reply.
-   */
-  private void complete(PlaceOrder order, Step step, String note, StatusReply<Receipt> reply) {
-    context.pipeToSelf(
-        history.write(order, step, note), (done, ignored) -> new HistoryWritten(order, reply));
-  }
-
-  private static Behavior<Command> onHistoryWritten(HistoryWritten written) {
-    written.order().replyTo().tell(written.reply());
-    return Behaviors.same();
-  }
-
-  private void putBack(PlaceOrder order) {
-    context.pipeToSelf(
-        stock.putBack(order.orderId(), order.lines()),
-        (done, failure) -> new PutBackResult(order, failure));
-  }
-
-  private Behavior<Command> onPutBackResult(PutBackResult result) {
-    Throwable failure = result.failure();
-    if (failure != null) {
-      // The call is not retried, because it may have succeeded and a retry could restock the items
-      // twice.
-      String order = result.order().orderId();
-      context
-          .getLog()
-          .warn(
-              "Failed to confirm that the items of order {} were returned to stock: {}",
-              order,
-              Reasons.of(failure));
-    }
-    return Behaviors.same();
+  private static Done warn(PlaceOrder order, Throwable failure) {
+    LOG.warn(
+        "Failed to confirm that the items of order {} were returned to stock: {}",
+        order.orderId(),
+        Reasons.of(failure));
+    return Done.getInstance();
   }
 }

@@ -3,6 +3,7 @@ package io.actormesh.samples.storefront;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.runtime.view.ViewPage;
@@ -71,16 +72,14 @@ public final class CustomerOrders {
   }
 
   private static Behavior<Command> onList(ViewClient<OrderRow> view, ListOrders list) {
-    var unused =
+    MeshReplies.replyWithStatus(
+        list.replyTo(),
         list.including()
             .map(order -> view.awaiting(order, MAX_WAIT))
             .orElse(view)
             .where("customer", list.customer())
             .orderByDescending("createdAt")
-            .page(PAGE_SIZE, list.cursor().orElse(""))
-            .thenApply(StatusReply::success)
-            .exceptionally(StatusReply::error)
-            .thenAccept(list.replyTo()::tell);
+            .page(PAGE_SIZE, list.cursor().orElse("")));
     return Behaviors.same();
   }
 }

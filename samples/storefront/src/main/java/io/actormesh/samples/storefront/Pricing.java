@@ -2,22 +2,21 @@ package io.actormesh.samples.storefront;
 
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.samples.storefront.Catalog.Product;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The pricing service, which calculates the total price of an order from the unit prices in the
  * catalog. Its only operation is idempotent.
  */
-public final class Pricing {
+public record Pricing(Products products) {
 
   public static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("pricing", Command.class)
@@ -34,13 +33,6 @@ public final class Pricing {
 
   public record Price(long cents) {}
 
-  /** Messages that the actor sends to itself. They are not part of the contract. */
-  private sealed interface Internal extends Command {}
-
-  private record Summed(
-      ActorRef<StatusReply<Price>> replyTo, @Nullable Long cents, @Nullable Throwable failure)
-      implements Internal {}
-
   /** The catalog operation that pricing depends on. */
   @FunctionalInterface
   public interface Products {
@@ -49,48 +41,26 @@ public final class Pricing {
 
   private static final long MAX_ORDER_CENTS = 1_000_000;
 
-  private final ActorContext<Command> context;
-  private final Products products;
-
-  private Pricing(ActorContext<Command> context, Products products) {
-    this.context = context;
-    this.products = products;
-  }
-
   public static Behavior<Command> create(Products products) {
-    return Behaviors.setup(context -> new Pricing(context, products).behavior());
-  }
-
-  private Behavior<Command> behavior() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Quote.class, this::onQuote)
-        .onMessage(Summed.class, Pricing::onSummed)
-        .build();
+    Pricing pricing = new Pricing(products);
+    return Behaviors.receive(Command.class).onMessage(Quote.class, pricing::onQuote).build();
   }
 
   private Behavior<Command> onQuote(Quote quote) {
     CompletionStage<Long> sum = CompletableFuture.completedStage(0L);
     for (Line line : quote.lines()) {
-      sum =
-          sum.thenCombine(
-              products.find(line.sku()),
-              (cents, product) -> cents + product.cents() * line.quantity());
+      CompletionStage<Product> product = products.find(line.sku());
+      sum = sum.thenCombine(product, (cents, found) -> cents + found.cents() * line.quantity());
     }
-    context.pipeToSelf(sum, (cents, failure) -> new Summed(quote.replyTo(), cents, failure));
+    MeshReplies.replyWithStatus(quote.replyTo(), sum.thenApply(Pricing::toPrice));
     return Behaviors.same();
   }
 
-  private static Behavior<Command> onSummed(Summed summed) {
-    summed.replyTo().tell(toReply(summed.cents(), summed.failure()));
-    return Behaviors.same();
-  }
-
-  private static StatusReply<Price> toReply(@Nullable Long cents, @Nullable Throwable failure) {
-    if (cents == null) {
-      return StatusReply.error(failure == null ? "Price not available" : Reasons.of(failure));
+  private static Price toPrice(long cents) {
+    if (cents > MAX_ORDER_CENTS) {
+      throw new StatusReply.ErrorMessage(
+          "Order total exceeds the limit of " + MAX_ORDER_CENTS + " cents");
     }
-    return cents > MAX_ORDER_CENTS
-        ? StatusReply.error("Order total exceeds the limit of " + MAX_ORDER_CENTS + " cents")
-        : StatusReply.success(new Price(cents));
+    return new Price(cents);
   }
 }

@@ -100,7 +100,7 @@ public final class StorefrontApp {
     ServiceClient<Pricing.Command> pricing = clients.client(Pricing.CONTRACT);
     return Checkout.create(
         new RemoteStock(clients.client(Inventory.CONTRACT)),
-        (lines, order) -> pricing.onBehalfOf(order).askWithStatus(r -> new Pricing.Quote(lines, r)),
+        lines -> pricing.askWithStatus(r -> new Pricing.Quote(lines, r)),
         new RemoteHistory(clients.client(Orders.CONTRACT)));
   }
 }

@@ -70,7 +70,7 @@ class CheckoutTest {
   private StatusReply<Receipt> order(
       CompletionStage<Price> price, CompletionStage<Reserved> reservation) {
     Checkout.Stock stock = new RecordingStock(stockCalls, reservation);
-    KIT.spawn(Checkout.create(stock, (lines, order) -> price, this::write))
+    KIT.spawn(Checkout.create(stock, lines -> price, this::write))
         .tell(new PlaceOrder("order-1", MUGS, Optional.empty(), customer.getRef()));
     return customer.receiveMessage();
   }
