@@ -1,6 +1,7 @@
 package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.telemetry.LimitHolders;
+import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.List;
 
 /**
@@ -15,13 +16,19 @@ public record HealthWarning(String check, String reason) {
   public static final String ACCESS = "access";
 
   /**
-   * Returns the warnings for the probes and the list of nodes, which show neither entity keys nor
-   * the gaps in access rules.
+   * Returns the warnings for the probes and the list of nodes, which show no entity keys, stacks or
+   * gaps in access rules.
    */
   static List<HealthWarning> published(List<HealthWarning> warnings) {
     return warnings.stream()
         .filter(warning -> !warning.check.equals(ACCESS))
-        .map(warning -> new HealthWarning(warning.check, LimitHolders.withoutKey(warning.reason)))
+        .map(warning -> new HealthWarning(warning.check, warning.publishedReason()))
         .toList();
+  }
+
+  private String publishedReason() {
+    return check.equals(StuckHandlerWarning.CHECK)
+        ? StuckHandlerWarning.withoutDetails(reason)
+        : LimitHolders.withoutKey(reason);
   }
 }

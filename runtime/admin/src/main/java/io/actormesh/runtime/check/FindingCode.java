@@ -16,6 +16,7 @@ public enum FindingCode {
   ACCESS("CHECK-ACCESS", "Some requests are exempt from a default, a rule or a limit."),
   FAULTS("CHECK-FAULTS", "A policy injects faults into the calls of a service."),
   SLOW("CHECK-SLOW", "A service is at least five times slower on one node than on the others."),
+  STUCK("CHECK-STUCK", "A handler has run for longer than its timeout, and for at least 5 s."),
   FAILING_KEYS("CHECK-FAILING-KEYS", "A consumer fails to handle an event of at least one key."),
   BACKLOG("CHECK-BACKLOG", "An event has been pending for a consumer for more than 5 minutes."),
   CONSUMER_STOPPED(

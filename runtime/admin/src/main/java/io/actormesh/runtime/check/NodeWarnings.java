@@ -1,10 +1,12 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.util.stream.Stream;
 
 /** Converts the warnings of individual nodes into findings. */
 final class NodeWarnings {
 
+  private static final String STUCK = StuckHandlerWarning.CHECK + ": ";
   private static final String LIMITS = "limits: ";
   private static final String ACCESS = "access: ";
   private static final String HANDOFF = "handoff: ";
@@ -29,7 +31,22 @@ final class NodeWarnings {
         .anyMatch(expiry -> warning.contains("expires at " + expiry));
   }
 
+  private static MeshFinding stuck(String node, String warning) {
+    String fix =
+        StuckHandlerWarning.isExclusive(warning)
+            ? "The entity or singleton is unavailable until its handler returns. End what the"
+                + " handler waits for, or restart "
+                + node
+                + "."
+            : "Another actor serves the calls, but the thread stays occupied. Give the blocking"
+                + " call a timeout.";
+    return new MeshFinding(FindingCode.STUCK, Severity.WARNING, node, warning, fix);
+  }
+
   private static MeshFinding finding(String node, String warning) {
+    if (warning.startsWith(STUCK)) {
+      return stuck(node, warning.substring(STUCK.length()));
+    }
     if (warning.startsWith(ACCESS)) {
       return new MeshFinding(
           FindingCode.ACCESS,
@@ -44,8 +61,8 @@ final class NodeWarnings {
           Severity.WARNING,
           node,
           warning.substring(HANDOFF.length()),
-          "Find the blocked handler in a thread dump of the node. If it does not return, restart"
-              + " the node.");
+          "CHECK-STUCK shows the blocked handler once its timeout has passed. If it does not"
+              + " return, restart the node.");
     }
     return warning.startsWith(LIMITS)
         ? new MeshFinding(

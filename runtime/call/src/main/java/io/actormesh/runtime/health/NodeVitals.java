@@ -1,6 +1,8 @@
 package io.actormesh.runtime.health;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.host.dispatch.HostDispatchers;
+import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.telemetry.VitalsSnapshot;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -18,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the JVM for pauses, starved thread pools and blocked event loops. The monitor runs on a
- * dedicated thread, so it does not depend on the threads that it observes. Each problem is logged
- * once and is reported as a warning and a metric.
+ * Monitors the JVM for pauses, starved thread pools, blocked event loops and stuck handlers. The
+ * monitor runs on a dedicated thread, so it does not depend on the threads that it observes. Each
+ * problem is logged once and is reported as a warning and a metric.
  *
  * @hidden
  */
@@ -35,6 +37,8 @@ public final class NodeVitals implements AutoCloseable {
   private final List<GarbageCollectorMXBean> collectors = stopTheWorldCollectors();
   private final PauseDetector pauseDetector;
   private final Supplier<List<WatchedThreads>> pools;
+  private final HostDispatchers dispatchers;
+  private final StuckHandlers stuckHandlers = new StuckHandlers(LOG::warn, LOG::info);
   private final ScheduledThreadPoolExecutor scheduler;
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private long lastNanos;
@@ -45,11 +49,13 @@ public final class NodeVitals implements AutoCloseable {
    * @param pools returns the current thread pools, which are identified by their names and
    *     executors
    */
-  public NodeVitals(Ticker ticker, Supplier<List<WatchedThreads>> pools) {
+  public NodeVitals(
+      Ticker ticker, Supplier<List<WatchedThreads>> pools, HostDispatchers dispatchers) {
     this.ticker = ticker;
     this.lastNanos = ticker.nowNanos();
     this.pauseDetector = new PauseDetector(PERIOD_NANOS, lastNanos, totalGcNanos());
     this.pools = pools;
+    this.dispatchers = dispatchers;
     updateDetectors();
     this.scheduler = new ScheduledThreadPoolExecutor(1, NodeVitals::newThread);
     var unused =
@@ -73,9 +79,22 @@ public final class NodeVitals implements AutoCloseable {
       pauseDetector.poll(now, totalGcNanos());
       updateDetectors();
       poolDetectors.forEach(detector -> detector.poll(elapsedNanos));
+      pollHandlers(now);
     } catch (RuntimeException e) {
-      LOG.error("Failed to check for JVM pauses and thread pool starvation", e);
+      LOG.error("Failed to check for JVM pauses, starved thread pools and stuck handlers", e);
     }
+  }
+
+  private void pollHandlers(long nowNanos) {
+    dispatchers.watchdog().sample();
+    List<RunningHandler> stuck =
+        dispatchers.watchdog().running().stream().filter(RunningHandler::isStuck).toList();
+    dispatchers.replaceStuckThreads(stuck);
+    stuckHandlers.update(stuck, nowNanos);
+  }
+
+  public StuckHandlers stuckHandlers() {
+    return stuckHandlers;
   }
 
   /** Adds detectors for new pools and removes those of pools that no longer exist. */
@@ -93,7 +112,7 @@ public final class NodeVitals implements AutoCloseable {
     return List.of(pool.name(), pool.executors());
   }
 
-  /** Returns one message for each current problem of this node. */
+  /** Returns one message for each current pause or starved thread pool. */
   public List<String> warnings() {
     return Stream.concat(
             pauseDetector.warning().stream(),

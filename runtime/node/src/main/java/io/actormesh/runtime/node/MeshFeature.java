@@ -15,6 +15,7 @@ import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +67,10 @@ record MeshFeature(
     hooks.warnings("policies", controller::warnings);
     hooks.warnings("node", vitals::warnings);
     hooks.warnings("node", () -> deploymentWarnings);
+    hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
     hooks.metric(MetricSource.VITALS, vitals::snapshot);
+    hooks.metric(MetricSource.STUCK_HANDLERS, vitals.stuckHandlers()::counts);
     tls.ifPresent(enabled -> watch(enabled.credentials(), hooks));
   }
 

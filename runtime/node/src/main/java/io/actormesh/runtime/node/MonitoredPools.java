@@ -6,11 +6,11 @@ import com.typesafe.config.ConfigUtil;
 import io.actormesh.runtime.health.WatchedThreads;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -33,10 +33,12 @@ final class MonitoredPools {
       List<? extends Executor> loops,
       List<Executor> callbacks) {
     List<WatchedThreads> shared = sharedPools(system, dispatchers, loops, callbacks);
-    return () ->
-        Stream.concat(
-                shared.stream(), dispatchers.blockingPools().stream().map(MonitoredPools::watch))
-            .toList();
+    return () -> {
+      List<WatchedThreads> pools = new ArrayList<>(shared);
+      dispatchers.blockingPools().forEach(pool -> pools.add(watch(pool)));
+      dispatchers.exhaustedLanes().forEach((service, lane) -> pools.add(watchLane(service, lane)));
+      return pools;
+    };
   }
 
   private static List<WatchedThreads> sharedPools(
@@ -69,28 +71,38 @@ final class MonitoredPools {
             + " are delayed. Check what its handlers wait for, or raise "
             + setting(pool.service(), BlockingPool.THREADS)
             + " (currently "
-            + pool.threads()
+            + pool.configuredThreads()
             + ")",
         List.of(pool.probeExecutor()));
+  }
+
+  /** Watches the tasks that wait for a service's share, which the pool's own probe passes. */
+  private static WatchedThreads watchLane(String service, Executor lane) {
+    return new WatchedThreads(
+        "service:" + service,
+        "calls to "
+            + service
+            + " are delayed, because its blocked or computing handlers have used up its share of"
+            + " the shared pool. Check what they wait for, or set "
+            + setting(service, "execution")
+            + " = blocking and size its pool with "
+            + BlockingPool.THREADS,
+        List.of(lane));
   }
 
   /** Returns the services that occupy the shared pool, the largest first, followed by the fix. */
   private static String describeOccupants(Map<String, Integer> threadsByService) {
     if (threadsByService.isEmpty()) {
-      return "No handler is running, so look for streams and for futures on a service's execution"
-          + " context. If a service blocks, give it its own thread pool:"
-          + " actormesh.services.<name>.execution = blocking";
+      return "No handler is running, so look for streams and futures that block or compute, and"
+          + " check the CPU limit";
     }
-    List<Map.Entry<String, Integer>> occupants =
-        threadsByService.entrySet().stream()
-            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-            .toList();
     return "Its threads are occupied by "
-        + occupants.stream().map(MonitoredPools::describeOccupant).collect(joining(", "))
-        + ". If a service blocks, give it its own thread pool: "
-        + occupants.stream()
-            .map(occupant -> setting(occupant.getKey(), "execution") + " = blocking")
-            .collect(joining(", "));
+        + threadsByService.entrySet().stream()
+            .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+            .map(MonitoredPools::describeOccupant)
+            .collect(joining(", "))
+        + ". The pool replaces the threads of blocked handlers, so add CPU capacity, or look for"
+        + " streams that block";
   }
 
   private static String describeOccupant(Map.Entry<String, Integer> occupant) {

@@ -102,7 +102,10 @@ final class NodeParts {
             List.of(node.callbacks.executor(), clients.completions()));
     this.vitals =
         started.addSync(
-            "vitals", StopPhase.MONITOR, new NodeVitals(timers(), pools), NodeVitals::close);
+            "vitals",
+            StopPhase.MONITOR,
+            new NodeVitals(timers(), pools, node.dispatchers),
+            NodeVitals::close);
     this.externals =
         started.add("external services", externals(plan, node, network, clients), Externals::close);
     this.durable =

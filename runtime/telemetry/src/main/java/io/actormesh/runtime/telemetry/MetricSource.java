@@ -64,6 +64,10 @@ public final class MetricSource<T> {
   public static final MetricSource<VitalsSnapshot> VITALS =
       new MetricSource<>(new VitalsSnapshot(0, Map.of()));
 
+  /** The stuck handlers of this node, by operation. */
+  public static final MetricSource<List<StuckHandlerCount>> STUCK_HANDLERS =
+      new MetricSource<>(List.of());
+
   /** The statistics of persistent actors and their database. */
   public static final MetricSource<StateSnapshot> STATE = new MetricSource<>(StateSnapshot.NONE);
 

@@ -17,7 +17,11 @@ public final class BlockingPool extends BorrowedExecutor {
   /** The name of the pool's size in the configuration and in metrics. */
   public static final String THREADS = "blocking-threads";
 
+  /** The maximum number of stuck threads that a pool replaces. */
+  static final int MAX_REPLACED_THREADS = 256;
+
   private final String service;
+  private final int configuredThreads;
   private final ThreadPoolExecutor executor;
   private final Executor probeExecutor = this::probe;
 
@@ -29,6 +33,7 @@ public final class BlockingPool extends BorrowedExecutor {
    */
   BlockingPool(String service, int threads, ThreadFactory factory) {
     this.service = service;
+    this.configuredThreads = threads;
     AtomicInteger sequence = new AtomicInteger();
     this.executor =
         new ThreadPoolExecutor(
@@ -52,7 +57,25 @@ public final class BlockingPool extends BorrowedExecutor {
     return service;
   }
 
-  /** Returns the maximum number of threads. */
+  /** Returns the value of {@code blocking-threads}. */
+  public int configuredThreads() {
+    return configuredThreads;
+  }
+
+  /** Sizes the pool so that its stuck threads do not count toward {@code blocking-threads}. */
+  synchronized void setStuckThreads(int stuck) {
+    int size = configuredThreads + Math.min(stuck, MAX_REPLACED_THREADS);
+    // The core size must never exceed the maximum size.
+    if (size > threads()) {
+      executor.setMaximumPoolSize(size);
+      executor.setCorePoolSize(size);
+    } else if (size < threads()) {
+      executor.setCorePoolSize(size);
+      executor.setMaximumPoolSize(size);
+    }
+  }
+
+  /** Returns the maximum number of threads, including the replacements for stuck ones. */
   public int threads() {
     return executor.getMaximumPoolSize();
   }

@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -52,6 +53,7 @@ public final class HostDispatchers implements AutoCloseable {
   private final AtomicInteger replacedThreads = new AtomicInteger();
   private final Map<String, LoopExecutor> loopExecutors = new ConcurrentHashMap<>();
   private final Map<String, BlockingPool> blockingPools = new ConcurrentHashMap<>();
+  private final Map<String, PoolLane> lanes = new ConcurrentHashMap<>();
   private final HandlerWatchdog watchdog;
   private final int instanceNumber = INSTANCE_COUNTER.incrementAndGet();
 
@@ -94,15 +96,22 @@ public final class HostDispatchers implements AutoCloseable {
       String service, ServicePolicy policy, @Nullable KeyExecutor keyExecutor) {
     return DispatcherSelector.fromConfig(
         switch (policy.execution()) {
-          case DISPATCHER -> register(POOL, service, keyExecutor == null ? newLane() : keyExecutor);
+          case DISPATCHER ->
+              register(POOL, service, keyExecutor == null ? newLane(service) : keyExecutor);
           case EVENT_LOOP -> loopDispatcher(service);
           case BLOCKING -> blockingDispatcher(service, policy.blockingThreads());
         });
   }
 
   /** Returns an executor on the shared pool, with one service's share of the spare threads. */
-  public Executor newServiceExecutor() {
-    return newLane();
+  public Executor newServiceExecutor(String service) {
+    return newLane(service);
+  }
+
+  private PoolLane newLane(String service) {
+    PoolLane lane = newLane();
+    lanes.put(service, lane);
+    return lane;
   }
 
   private PoolLane newLane() {
@@ -133,6 +142,26 @@ public final class HostDispatchers implements AutoCloseable {
     return List.copyOf(blockingPools.values());
   }
 
+  /** Returns the executors of the services that have used up their share of the shared pool. */
+  public Map<String, Executor> exhaustedLanes() {
+    Map<String, Executor> exhausted = new TreeMap<>();
+    lanes.forEach(
+        (service, lane) -> {
+          if (lane.hasWaitingTasks()) {
+            exhausted.put(service, lane);
+          }
+        });
+    return exhausted;
+  }
+
+  /** Gives each blocking pool an additional thread for each of its handlers in the list. */
+  public void replaceStuckThreads(List<RunningHandler> stuck) {
+    blockingPools.forEach(
+        (service, executor) ->
+            executor.setStuckThreads(
+                (int) stuck.stream().filter(each -> each.service().equals(service)).count()));
+  }
+
   public HandlerWatchdog watchdog() {
     return watchdog;
   }
@@ -153,6 +182,7 @@ public final class HostDispatchers implements AutoCloseable {
 
   /** Releases the threads of a service whose actors have stopped. */
   public void release(String service) {
+    lanes.remove(service);
     loopExecutors.remove(service);
     BlockingPool executor = blockingPools.remove(service);
     if (executor != null) {
@@ -165,7 +195,7 @@ public final class HostDispatchers implements AutoCloseable {
       throw new IllegalStateException(
           "Service " + service + " has execution = event-loop, but this node has no event loops");
     }
-    LoopExecutor executor = new LoopExecutor(service, monitoredLoops, newLane());
+    LoopExecutor executor = new LoopExecutor(service, monitoredLoops, newLane(service));
     loopExecutors.put(service, executor);
     monitoredLoops.startMonitoring();
     return register(LOOP, service, executor);

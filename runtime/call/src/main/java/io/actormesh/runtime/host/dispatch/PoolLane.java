@@ -62,6 +62,11 @@ final class PoolLane extends BorrowedExecutor {
     }
   }
 
+  /** Returns whether tasks wait because the service has used up its share. */
+  synchronized boolean hasWaitingTasks() {
+    return !waiting.isEmpty();
+  }
+
   private synchronized void count(int change, boolean blocked) {
     held = held + change;
     computing += blocked ? 0 : change;

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.telemetry.prometheus;
 
 import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
+import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import io.actormesh.runtime.telemetry.VitalsSnapshot;
 import io.actormesh.runtime.telemetry.prometheus.MetricFamily.Counter;
 import io.actormesh.runtime.telemetry.prometheus.MetricFamily.Gauge;
@@ -23,6 +24,20 @@ final class HealthFamilies {
                 Labels.of("service", check.service(), "check", check.check()),
                 check.passing() ? 1L : 0L));
     return passing;
+  }
+
+  /** Omits keys and stacks, because metrics are served without authentication. */
+  static MetricFamily stuck(List<StuckHandlerCount> counts) {
+    Gauge stuck =
+        new Gauge(
+            "mesh_handlers_stuck",
+            "Handlers that have run for longer than their timeout, and for at least 5 s.");
+    counts.forEach(
+        count ->
+            stuck.add(
+                Labels.of("service", count.service(), "operation", count.operation()),
+                (long) count.handlers()));
+    return stuck;
   }
 
   static List<MetricFamily> of(VitalsSnapshot vitals) {

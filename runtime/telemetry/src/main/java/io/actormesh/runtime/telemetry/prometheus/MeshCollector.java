@@ -41,6 +41,7 @@ final class MeshCollector implements MultiCollector {
     families.addAll(OutlierFamilies.of(metrics.sources().read(MetricSource.OUTLIERS)));
     families.add(HealthFamilies.checks(metrics.sources().read(MetricSource.HEALTH_CHECKS)));
     families.addAll(HealthFamilies.of(metrics.sources().read(MetricSource.VITALS)));
+    families.add(HealthFamilies.stuck(metrics.sources().read(MetricSource.STUCK_HANDLERS)));
     families.addAll(StateFamilies.of(metrics.sources().read(MetricSource.STATE)));
     families.addAll(
         ConsumerFamilies.backlogs(metrics.sources().read(MetricSource.CONSUMER_BACKLOGS)));
