@@ -8,7 +8,7 @@ import org.apache.pekko.Done;
 
 /**
  * The actions that {@link DrainSequence} orders. No method blocks, and a step that receives a
- * timeout completes within it.
+ * timeout completes within it. Only {@link #drainHost} may need 750 ms more, for stuck handlers.
  */
 interface DrainSteps {
 

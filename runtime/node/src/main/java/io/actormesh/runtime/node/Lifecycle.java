@@ -216,8 +216,14 @@ final class Lifecycle {
 
   private CompletionStage<Done> drain() {
     LOG.info("Node {} is draining and accepts no new calls", parts.name());
+    ForcedExit exit = new ForcedExit(parts.system(), parts.overdueHandlers(), parts.timers());
     return sequence
         .drain()
+        // This also runs after a failed drain, which Pekko would follow with a graceful leave.
+        .exceptionallyCompose(
+            failure ->
+                exit.runIfNeeded().thenCompose(done -> CompletableFuture.failedStage(failure)))
+        .thenCompose(elapsed -> exit.runIfNeeded().thenApply(done -> elapsed))
         .thenApply(
             elapsed -> {
               LOG.info(

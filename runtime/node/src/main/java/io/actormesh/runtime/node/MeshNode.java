@@ -216,6 +216,9 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * Drains this node and blocks until it has terminated, without exiting the JVM. Use this method
    * when the application manages the process, for example when a Spring container closes its beans.
    * Do not call it from an actor, because the shutdown would wait for that actor.
+   *
+   * <p>If {@code pekko.coordinated-shutdown.exit-jvm} is on, the process still halts if the handler
+   * of an entity or a singleton outlasts the drain.
    */
   @Override
   @SuppressForbidden(

@@ -42,7 +42,7 @@ record NodeDrainSteps(NodeParts parts, FeatureHooks hooks, ConsulRegistrations r
 
   @Override
   public CompletionStage<?> drainHost(Duration timeout) {
-    return parts.host().drain(timeout);
+    return parts.overdueHandlers().await(parts.host().drain(timeout), timeout);
   }
 
   @Override

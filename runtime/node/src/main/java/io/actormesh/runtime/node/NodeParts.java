@@ -358,6 +358,10 @@ final class NodeParts {
         plan().hostings().stream().anyMatch(hosting -> hosting.keyed().isPresent()));
   }
 
+  OverdueHandlers overdueHandlers() {
+    return new OverdueHandlers(node.dispatchers.watchdog(), timers());
+  }
+
   NodeVitals vitals() {
     return vitals;
   }

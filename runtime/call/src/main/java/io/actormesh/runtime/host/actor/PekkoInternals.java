@@ -5,6 +5,8 @@ import io.actormesh.runtime.context.WorkScope;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.InternalActorRef;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.internal.AdaptMessage;
@@ -14,13 +16,16 @@ import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
 import org.apache.pekko.actor.typed.internal.UnstashException;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.dispatch.sysmsg.DeathWatchNotification;
 import org.jspecify.annotations.Nullable;
 import scala.Function1;
 
 /**
  * Inspects properties of a running behavior for which Pekko has no public API: whether a persistent
  * actor or a supervisor would stash a command, and which supervisors and persistence ID it has. It
- * also handles the internal messages of {@code pipeToSelf} and of message adapters.
+ * also handles the internal messages of {@code pipeToSelf} and of message adapters, and abandons
+ * stuck actors.
  *
  * <p>Pekko Persistence is identified by class names, because it is an optional dependency. {@code
  * HostGuaranteesTest} or {@code SupervisionTest} fails if a Pekko release changes any of these
@@ -63,6 +68,15 @@ public final class PekkoInternals {
       return ActorPhase.IDLE;
     }
     return className.contains(".Running$") ? ActorPhase.WRITING : ActorPhase.RECOVERING;
+  }
+
+  /**
+   * Notifies an actor's parent that the actor has terminated. Pekko cannot stop an actor whose
+   * handler is running, and the termination of the actor system would wait for it.
+   */
+  static void reportTerminated(ActorRef<?> actor) {
+    InternalActorRef child = (InternalActorRef) Adapter.toClassic(actor);
+    child.getParent().sendSystemMessage(new DeathWatchNotification(child, true, false));
   }
 
   /** Returns the phase of an actor, whose current behavior must already be started. */

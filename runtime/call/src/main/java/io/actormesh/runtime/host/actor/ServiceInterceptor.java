@@ -15,6 +15,7 @@ import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * one-way call that persists data completes when the write completes. Calls are also deferred while
  * the application's supervisor delays a restart.
  *
- * <p>An interceptor must be used only on its actor's thread.
+ * <p>An interceptor must be used only on its actor's thread, except for the methods of {@link
+ * Handler}.
  */
 public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, C>
     implements Handler {
@@ -45,6 +47,9 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   private ActorStage stage = ActorStage.STARTING;
   private ActorPhase phase = ActorPhase.PLAIN;
   private long phaseStartNanos;
+
+  /** The actor, or null before its start. The watchdog's slot publishes it to other threads. */
+  private @Nullable ActorRef<?> selfRef;
 
   /** The call that has just run or that triggered the current write, or null if there is none. */
   private @Nullable HostedCall<C> currentCall;
@@ -148,7 +153,15 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   }
 
   @Override
+  public final void abandon() {
+    if (selfRef != null) {
+      PekkoInternals.reportTerminated(selfRef);
+    }
+  }
+
+  @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
+    selfRef = context.asJava().getSelf();
     HandlerSlot thread = instance.watchdog().enter(this, HandlerSubjects.STARTUP);
     try {
       return observe(context, target.start(context));

@@ -23,4 +23,11 @@ public interface Handler {
 
   /** Runs at each sample that finds the actor still handling the same subject. */
   default void onStillRunning(RunningHandler running) {}
+
+  /**
+   * Lets the actor's parent terminate although the handler is still running. Invoke it only while
+   * the node shuts down and after the parent has been stopped, because a running parent would start
+   * a second actor.
+   */
+  default void abandon() {}
 }

@@ -87,6 +87,14 @@ public final class HandlerWatchdog {
     return handlers;
   }
 
+  /** Returns all handlers that are running now, however recently they have started. */
+  public synchronized List<RunningHandler> runningNow() {
+    // A handler counts as running from the second sample that finds it.
+    sample();
+    sample();
+    return running();
+  }
+
   /** Returns the number of threads that each running service currently occupies. */
   Map<String, Integer> threadsByService() {
     Map<String, Integer> threads = new TreeMap<>();

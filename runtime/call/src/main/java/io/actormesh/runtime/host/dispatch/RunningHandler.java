@@ -85,6 +85,13 @@ public final class RunningHandler {
     return slot.thread;
   }
 
+  /** Interrupts the handler's thread, unless the handler has returned. */
+  public void interrupt() {
+    if (isRunning()) {
+      slot.thread.interrupt();
+    }
+  }
+
   /** Returns the current stack of the handler, which is empty if the handler has returned. */
   public List<StackTraceElement> stack() {
     List<StackTraceElement> frames = List.of(slot.thread.getStackTrace());
