@@ -64,15 +64,20 @@ final class MonitoredPools {
   }
 
   private static WatchedThreads watch(BlockingPool pool) {
+    String fix =
+        pool.isVirtual()
+            ? "Virtual threads that compute or are pinned occupy all carrier threads. Add CPU"
+                + " capacity, or set "
+                + setting(pool.service(), BlockingPool.THREADS)
+                + " to a number"
+            : "Check what its handlers wait for, or raise "
+                + setting(pool.service(), BlockingPool.THREADS)
+                + " (currently "
+                + pool.configuredThreads()
+                + ")";
     return new WatchedThreads(
         "blocking:" + pool.service(),
-        "calls to "
-            + pool.service()
-            + " are delayed. Check what its handlers wait for, or raise "
-            + setting(pool.service(), BlockingPool.THREADS)
-            + " (currently "
-            + pool.configuredThreads()
-            + ")",
+        "calls to " + pool.service() + " are delayed. " + fix,
         List.of(pool.probeExecutor()));
   }
 

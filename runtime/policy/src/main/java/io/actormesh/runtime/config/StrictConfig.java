@@ -156,7 +156,12 @@ public final class StrictConfig {
 
   /** Reads an integer from 1 to {@code max}, or returns {@code auto} for the value {@code auto}. */
   public int integerOrAuto(String key, int max, int auto) {
-    return readAuto(key) ? auto : integer(key, 1, max);
+    return integerOr(key, max, "auto", auto);
+  }
+
+  /** Reads an integer from 1 to {@code max}, or returns {@code substitute} for the keyword. */
+  public int integerOr(String key, int max, String keyword, int substitute) {
+    return readKeyword(key, keyword) ? substitute : integer(key, 1, max);
   }
 
   /** Reads a size in bytes, or returns {@code auto} for the value {@code auto}. */

@@ -22,7 +22,11 @@ final class PolicyKeys {
   static final PolicyKey<ServicePolicy, ExecutionModel> EXECUTION =
       constant("execution", ServicePolicy::execution, ExecutionModel.class);
   static final PolicyKey<ServicePolicy, Integer> BLOCKING_THREADS =
-      number("blocking-threads", ServicePolicy::blockingThreads, 1024);
+      new PolicyKey<>(
+          "blocking-threads",
+          (section, key) -> section.integerOr(key, 1024, "virtual", ServicePolicy.VIRTUAL_THREADS),
+          ServicePolicy::blockingThreads,
+          threads -> threads == ServicePolicy.VIRTUAL_THREADS ? "virtual" : threads);
   static final PolicyKey<ServicePolicy, LimitValue> INSTANCES =
       new PolicyKey<>(
           "instances",

@@ -37,7 +37,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param defaults the policy for operations that are not in {@code operations}
  * @param operations the policies of operations that differ from {@code defaults}, by name
  * @param blockingThreads the size of the service's thread pool if {@code execution} is {@link
- *     ExecutionModel#BLOCKING}, 1 to 1024
+ *     ExecutionModel#BLOCKING}, 1 to 1024, or {@link Integer#MAX_VALUE} for virtual threads
  */
 public record ServicePolicy(
     String service,
@@ -57,7 +57,19 @@ public record ServicePolicy(
     Map<String, OperationPolicy> operations,
     int blockingThreads) {
 
-  private static final int DEFAULT_BLOCKING_THREADS = 16;
+  /**
+   * The default of {@code blockingThreads}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal public static final int DEFAULT_BLOCKING_THREADS = 16;
+
+  /**
+   * The value of {@code blockingThreads} for {@code blocking-threads = virtual}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal public static final int VIRTUAL_THREADS = Integer.MAX_VALUE;
 
   public ServicePolicy {
     operations = Map.copyOf(operations);

@@ -175,7 +175,7 @@ public final class HostDispatchers implements AutoCloseable {
 
   private String blockingDispatcher(String service, int threads) {
     BlockingPool executor =
-        new BlockingPool(service, threads, dispatchers.prerequisites().threadFactory());
+        BlockingPool.create(service, threads, dispatchers.prerequisites().threadFactory());
     blockingPools.put(service, executor);
     return register(BLOCKING, service, executor);
   }

@@ -12,7 +12,8 @@ final class ThreadStates {
 
   /**
    * Returns whether a thread waits for a lock, a timer or I/O. A thread that reads from a socket is
-   * reported as runnable, and can be recognized only by being in native code.
+   * reported as runnable, and can be recognized only by being in native code. A virtual thread has
+   * no {@link ThreadInfo}, but parks when it reads from a socket.
    */
   static boolean isBlocked(Thread thread) {
     if (thread.getState() != Thread.State.RUNNABLE) {

@@ -345,7 +345,7 @@ public final class Instance<C> {
 
     BlockingPool pool =
         reportsPool ? service.host().dispatchers().blockingPool(service.name()) : null;
-    if (pool != null) {
+    if (pool != null && !pool.isVirtual()) {
       limits.add(new HardLimitUsage(BlockingPool.THREADS, pool.threads(), pool.busyThreads()));
     }
     return limits;
