@@ -55,6 +55,8 @@ class StuckHandlerDrainTest {
           .contains("acquireUninterruptibly")
           .doesNotContain("Coordinated shutdown phase", "Timed out stopping");
       await().atMost(TIMEOUT).until(() -> repliesItself(other, service));
+      long takeover = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) - seconds;
+      System.out.println("RESULT takeover after that exit: " + takeover + " s");
     }
   }
 

@@ -23,7 +23,7 @@ public final class PekkoAssumptions {
   private static final String CORE =
       """
       actor.ActorRefProvider registerTempActor unregisterTempActor
-      actor.InternalActorRef sendSystemMessage
+      actor.InternalActorRef sendSystemMessage getParent
       actor.typed.BehaviorInterceptor$ReceiveTarget signalRestart
       actor.typed.internal.AdaptMessage adapt
       actor.typed.internal.AdaptWithRegisteredMessageAdapter
@@ -35,6 +35,7 @@ public final class PekkoAssumptions {
       actor.typed.internal.UnstashException cause
       cluster.ClusterEvent$ReachabilityChanged reachability
       cluster.sharding.ShardCoordinator$ActorSystemDependentAllocationStrategy start
+      dispatch.sysmsg.DeathWatchNotification
       serialization.jackson.JacksonObjectMapperProvider$ createObjectMapper
       stream.ActorMaterializer create
       """;
