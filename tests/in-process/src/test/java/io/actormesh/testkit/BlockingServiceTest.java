@@ -122,14 +122,12 @@ class BlockingServiceTest {
   }
 
   @Test
-  void aStarvedSharedPoolNamesTheServiceAndTheFix() {
+  void blockedHandlersOnTheSharedPoolDoNotStarveOtherServices() {
     List<CompletionStage<String>> isolated = block("single", 1);
     List<CompletionStage<String>> blocked = block("shared", 2);
 
-    awaitCheck(
-        "The service thread pool is starved",
-        "occupied by shared (2 threads). ",
-        "actormesh.services.shared.execution = blocking");
+    assertThat(get(query("other", "k", false))).contains("dispatchers.service");
+    assertThat(blocked).noneMatch(call -> call.toCompletableFuture().isDone());
     unblock();
     isolated.forEach(BlockingServiceTest::get);
     blocked.forEach(BlockingServiceTest::get);

@@ -34,6 +34,17 @@ class ConfiguredPoliciesTest {
   private static final OperationDefaults WAVE = OperationDefaults.of("greeter", "wave");
 
   @Test
+  void blockingThreadsCanBeVirtual() {
+    ServicePolicy policy =
+        load("greeter { execution = blocking, blocking-threads = virtual }")
+            .of("greeter")
+            .current();
+
+    assertThat(policy.blockingThreads()).isEqualTo(Integer.MAX_VALUE);
+    assertThat(PolicyKeys.BLOCKING_THREADS.render(policy)).isEqualTo("virtual");
+  }
+
+  @Test
   void unconfiguredServiceUsesDefaults() {
     ServicePolicy policy = load("").of("greeter").current();
 

@@ -82,6 +82,11 @@ final class SampleMetrics {
     metrics
         .sources()
         .register(
+            MetricSource.STUCK_HANDLERS,
+            () -> List.of(new StuckHandlerCount("carts", "checkout", 1)));
+    metrics
+        .sources()
+        .register(
             MetricSource.VITALS, () -> new VitalsSnapshot(2_500_000_000L, Map.of("service", 0L)));
     metrics
         .sources()
