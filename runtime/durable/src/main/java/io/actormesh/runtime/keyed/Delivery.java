@@ -52,6 +52,7 @@ final class Delivery<C> implements DeadLetterSuppression {
 
   void markStarted() {
     started = true;
+    call().onDelivered();
   }
 
   /**

@@ -312,7 +312,7 @@ public final class KeyedActors<C> {
       reject(call, overShare);
       return;
     }
-    if (call.oneWay()) {
+    if (call.oneWay() && !call.ordered()) {
       call.accept();
     }
     deliver(actor, delivery, now);

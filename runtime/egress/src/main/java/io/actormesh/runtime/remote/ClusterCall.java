@@ -128,7 +128,7 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          CallValues.of(client, baggage, null, null, null, readInherited(in)));
+          CallValues.of(client, baggage, null, null, null, readInherited(in), false));
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
     }

@@ -57,6 +57,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private Liveness liveness = Liveness.ALIVE;
   private long pings;
   private LinkFailure failure = LinkFailure.BROKEN;
+  private boolean peerReportsDelivery;
   private @Nullable String closeDetail;
   private @Nullable CloseReason peerCloseReason;
 
@@ -185,6 +186,10 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       streams.openWriter(call.linkId, argument, false);
     }
     resources.wheel().add(call, call.deadlineNanos() + GRACE_NANOS);
+    if (!peerReportsDelivery && call.values().ordered() && !call.key().oneWay()) {
+      // Waiting for the reply instead would deadlock an actor that replies after a later message.
+      call.onDelivered();
+    }
   }
 
   private void writePayload(OutboundCall call, @Nullable ByteBuf payload, ByteBuf out, int start) {
@@ -297,6 +302,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
       case FrameType.REFUSE -> onRefuse(flags, body);
       case FrameType.TIMEOUT_CAUSE -> onTimeoutCause(flags, body);
       case FrameType.ACCEPTED -> onAccepted(body);
+      case FrameType.DELIVERED -> onDelivered(body);
       case FrameType.CREDIT ->
           credits.grant(FrameFields.readVarint(body), FrameFields.readVarint(body));
       case FrameType.PING ->
@@ -334,6 +340,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     identity = context.identity(channel);
     writer.setVersion(welcome.version());
     shares = new ConnectionShares(welcome, context);
+    peerReportsDelivery = welcome.reportsDelivery();
     credits.init(welcome.calls(), welcome.bytes());
     maxPayloadBytes = Math.min(maxPayloadBytes, welcome.maxPayloadBytes());
     silenceDetector =
@@ -442,6 +449,13 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
         remove(call);
         CallCompletion.accepted(call, load);
       }
+    }
+  }
+
+  private void onDelivered(ByteBuf body) {
+    OutboundCall call = table.get(body.readLong());
+    if (call != null) {
+      call.onDelivered();
     }
   }
 

@@ -157,6 +157,12 @@ public abstract class InboundCall {
   /** Acknowledges a one-way call. This node must then run the call itself, even while it drains. */
   public abstract boolean accept(LoadReport load);
 
+  /**
+   * Reports that the actor has received an {@linkplain CallValues#ordered ordered} request. The
+   * call stays open.
+   */
+  public void reportDelivery() {}
+
   /** Completes the call with a rejection or failure instead of a reply. */
   public abstract boolean refuse(Refusal refusal, LoadReport load);
 

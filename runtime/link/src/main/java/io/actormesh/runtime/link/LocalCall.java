@@ -144,6 +144,13 @@ final class LocalCall extends InboundCall {
   }
 
   @Override
+  public void reportDelivery() {
+    if (ended == 0) {
+      call.onDelivered();
+    }
+  }
+
+  @Override
   public boolean refuse(Refusal refusal, LoadReport load) {
     if (!tryComplete()) {
       return false;

@@ -155,6 +155,13 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
   /** Called when the serving node acknowledges a one-way call. */
   protected abstract void onAccepted(LoadReport load);
 
+  /**
+   * Called when the actor has received an {@linkplain CallValues#ordered ordered} request, or when
+   * the request has been written to a node that cannot report this. The link may omit this callback
+   * if the call completes first.
+   */
+  protected void onDelivered() {}
+
   /** Called when the serving node rejects the call or reports that it failed. */
   protected abstract void onRefused(Refusal refusal, LoadReport load);
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects replies from any thread and writes them in batches to minimize flushes. The caller's
- * flow control credits bound the queue. All methods except {@link #add} and {@link #tryCharge} run
- * on the event loop.
+ * flow control credits bound the queue. All methods except {@link #add}, {@link #addDelivered} and
+ * {@link #tryCharge} run on the event loop.
  */
 final class ReplyWriter {
 
@@ -36,6 +36,7 @@ final class ReplyWriter {
   private final ChunkedReplyShares shares;
   private final LongConsumer onChunksWritten;
   private final Queue<ServerCall> completed = PlatformDependent.newMpscQueue();
+  private final Queue<ServerCall> delivered = PlatformDependent.newMpscQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Runnable write = this::writeScheduled;
   private final Runnable scheduleOnce = this::scheduleOnce;
@@ -65,6 +66,16 @@ final class ReplyWriter {
   /** Enqueues a completed call. May be called from any thread. */
   void add(ServerCall call) {
     completed.add(call);
+    requestWrite();
+  }
+
+  /** Enqueues a DELIVERED frame for a call. May be called from any thread. */
+  void addDelivered(ServerCall call) {
+    delivered.add(call);
+    requestWrite();
+  }
+
+  private void requestWrite() {
     if (!scheduled.get() && !DeferredWrites.defer(scheduleOnce)) {
       scheduleOnce();
     }
@@ -94,7 +105,7 @@ final class ReplyWriter {
   }
 
   private void scheduleOnce() {
-    if (!completed.isEmpty() && scheduled.compareAndSet(false, true)) {
+    if (!(completed.isEmpty() && delivered.isEmpty()) && scheduled.compareAndSet(false, true)) {
       schedule();
     }
   }
@@ -146,6 +157,7 @@ final class ReplyWriter {
       call = completed.poll();
     }
     writeAccepted();
+    writeDelivered();
     boolean moreChunks = !closed && chunks.write(outbox, writer, onChunksWritten);
     boolean moreElements = !closed && streams.write();
     outbox.flush();
@@ -255,6 +267,18 @@ final class ReplyWriter {
       out.writeLong(accepted[i]);
     }
     writer.end(out, start);
+  }
+
+  private void writeDelivered() {
+    for (ServerCall call = delivered.poll(); call != null; call = delivered.poll()) {
+      // The result of a completed call makes the frame redundant.
+      if (call.isOpen() && !closed) {
+        ByteBuf out = outbox.nextFrameBuffer();
+        int start = writer.begin(out, FrameType.DELIVERED, FrameType.OPTIONAL);
+        out.writeLong(call.id());
+        writer.end(out, start);
+      }
+    }
   }
 
   private Refusal tooLarge(int bytes) {

@@ -260,6 +260,11 @@ final class ServerCall extends InboundCall {
   }
 
   @Override
+  public void reportDelivery() {
+    connection.onCallDelivered(this);
+  }
+
+  @Override
   public boolean refuse(Refusal rejection, LoadReport report) {
     if (!tryComplete()) {
       return false;

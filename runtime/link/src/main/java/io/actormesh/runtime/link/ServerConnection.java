@@ -96,6 +96,10 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
     replies.announceTimeout(call, detail, nested);
   }
 
+  void onCallDelivered(ServerCall call) {
+    replies.addDelivered(call);
+  }
+
   @Nullable Refusal tryChargeReply(ServerCall call, int bytes) {
     return replies.tryCharge(call, bytes);
   }
@@ -315,7 +319,8 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             decision.version(),
             limits.creditCalls(),
             limits.creditBytes(),
-            limits.maxPayloadBytes()));
+            limits.maxPayloadBytes(),
+            true));
     if (renewalPending) {
       writer.renew(outbox.nextFrameBuffer());
     }

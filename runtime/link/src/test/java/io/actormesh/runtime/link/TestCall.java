@@ -30,6 +30,8 @@ public final class TestCall extends OutboundCall {
   private Baggage baggage = Baggage.EMPTY;
   private int client;
   private boolean canFailOver;
+  private boolean ordered;
+  private volatile boolean delivered;
   private @Nullable String entityKey;
   private Flow.@Nullable Publisher<ByteBuf> argument;
   private String caller = "tester";
@@ -89,6 +91,20 @@ public final class TestCall extends OutboundCall {
   @Override
   protected boolean canFailOver() {
     return canFailOver;
+  }
+
+  TestCall ordered() {
+    ordered = true;
+    return this;
+  }
+
+  @Override
+  protected void onDelivered() {
+    delivered = true;
+  }
+
+  boolean isDelivered() {
+    return delivered;
   }
 
   TestCall forKey(String key) {
@@ -191,7 +207,7 @@ public final class TestCall extends OutboundCall {
 
   @Override
   public CallValues values() {
-    return CallValues.of(client, baggage, entityKey, null, null, InheritedValues.NONE);
+    return CallValues.of(client, baggage, entityKey, null, null, InheritedValues.NONE, ordered);
   }
 
   @Override

@@ -50,7 +50,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.binding = binding;
     this.instance = instance;
     this.payloadBytes = inbound.payloadBytes();
-    this.promised = binding.oneWay() && !instance.acceptsOnDelivery();
+    this.promised = binding.oneWay() && !instance.acceptsOnDelivery() && !ordered();
   }
 
   /**
@@ -219,6 +219,26 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   /** Returns whether this node still holds the lease to run the service. */
   public boolean holdsLease() {
     return instance.holdsLease();
+  }
+
+  /**
+   * Returns whether the caller holds back its next message until the actor has received this one.
+   * Such a one-way call is accepted by {@link #onDelivered}, so a burst waits on the calling node.
+   */
+  public final boolean ordered() {
+    return inbound.values().ordered();
+  }
+
+  /** Notifies the caller of an ordered call that the actor is about to process it. */
+  public void onDelivered() {
+    if (!ordered()) {
+      return;
+    }
+    if (oneWay()) {
+      accept();
+    } else {
+      inbound.reportDelivery();
+    }
   }
 
   /** Acknowledges to the caller that this node has accepted responsibility for a one-way call. */

@@ -171,7 +171,12 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     startedNanos = nowNanos;
     context = callContext;
     replyRef = oneWay() ? null : new ReplyRef(instance.refProvider(), this);
-    return STATE.compareAndSet(this, CallState.QUEUED, CallState.STARTED);
+    boolean started = STATE.compareAndSet(this, CallState.QUEUED, CallState.STARTED);
+    // The call of a keyed service still has to pass the mailbox of its entity.
+    if (started && !instance.acceptsOnDelivery()) {
+      onDelivered();
+    }
+    return started;
   }
 
   /**

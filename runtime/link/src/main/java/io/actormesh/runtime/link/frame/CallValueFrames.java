@@ -18,6 +18,7 @@ public final class CallValueFrames {
   private @Nullable String idempotencyKey;
   private @Nullable DeliveryTag delivery;
   private InheritedValues inherited = InheritedValues.NONE;
+  private boolean ordered;
 
   /** Writes one frame for each value that is present. */
   public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
@@ -39,6 +40,9 @@ public final class CallValueFrames {
       FrameFields.writeText(out, requestId);
       writer.end(out, start);
     }
+    if (values.ordered()) {
+      writer.end(out, writer.begin(out, FrameType.ORDERED, FrameType.OPTIONAL));
+    }
     DeliveryFrame.write(writer, out, values.delivery());
   }
 
@@ -52,6 +56,7 @@ public final class CallValueFrames {
       case FrameType.DELIVERY -> delivery = DeliveryFrame.read(body);
       case FrameType.REQUEST_ID ->
           inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
+      case FrameType.ORDERED -> ordered = true;
       default -> {
         return false;
       }
@@ -65,13 +70,14 @@ public final class CallValueFrames {
    */
   public CallValues take() {
     CallValues values =
-        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited);
+        CallValues.of(client, baggage, entityKey, idempotencyKey, delivery, inherited, ordered);
     client = 0;
     baggage = Baggage.EMPTY;
     entityKey = null;
     idempotencyKey = null;
     delivery = null;
     inherited = InheritedValues.NONE;
+    ordered = false;
     return values;
   }
 }

@@ -79,6 +79,12 @@ public final class FrameType {
   /** The ID of the request that led to the next CALL frame. Always optional. */
   public static final int REQUEST_ID = 20;
 
+  /** Requests that the next CALL be acknowledged when its actor receives it. Always optional. */
+  public static final int ORDERED = 21;
+
+  /** Reports that the actor has received an ordered call that awaits its reply. Always optional. */
+  public static final int DELIVERED = 22;
+
   /** Carries the failure to report if a running call exceeds its deadline. Always optional. */
   public static final int TIMEOUT_CAUSE = 23;
 

@@ -9,14 +9,17 @@ import io.netty.buffer.ByteBuf;
  * @param calls the initial flow control credit in calls
  * @param bytes the initial flow control credit in payload bytes
  * @param maxPayloadBytes the maximum payload size that the server accepts
+ * @param reportsDelivery whether the server sends DELIVERED frames; earlier releases omit the field
  */
-public record Welcome(int version, long calls, long bytes, int maxPayloadBytes) {
+public record Welcome(
+    int version, long calls, long bytes, int maxPayloadBytes, boolean reportsDelivery) {
 
   void write(ByteBuf out) {
     out.writeByte(version);
     FrameFields.writeVarint(out, calls);
     FrameFields.writeVarint(out, bytes);
     FrameFields.writeVarint(out, maxPayloadBytes);
+    out.writeBoolean(reportsDelivery);
   }
 
   public static Welcome read(ByteBuf in) {
@@ -24,6 +27,7 @@ public record Welcome(int version, long calls, long bytes, int maxPayloadBytes) 
         in.readUnsignedByte(),
         FrameFields.readInt(in, Integer.MAX_VALUE, "calls"),
         FrameFields.readVarint(in),
-        FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"));
+        FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"),
+        in.isReadable() && in.readBoolean());
   }
 }
