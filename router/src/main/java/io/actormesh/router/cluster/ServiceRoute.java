@@ -60,6 +60,9 @@ public final class ServiceRoute {
    */
   private volatile boolean stateful;
 
+  /** The latest picker of a keyed service, which still knows the key field without endpoints. */
+  private volatile @Nullable PartitionPicker keyResolver;
+
   ServiceRoute(
       String service,
       Balancers balancers,
@@ -180,7 +183,7 @@ public final class ServiceRoute {
 
   /** Returns the key of the entity that a call addresses, or null if the call has no key. */
   public @Nullable Object resolveEntityKey(RoutedCall call) {
-    PartitionPicker partitionPicker = snapshot.partitionPicker();
+    PartitionPicker partitionPicker = keyResolver;
     return partitionPicker == null ? call.entityKey() : partitionPicker.key(call);
   }
 
@@ -340,6 +343,7 @@ public final class ServiceRoute {
     PartitionPicker partitionPicker = PartitionPicker.of(endpoints);
     if (isSingleton || !endpoints.endpoints().isEmpty()) {
       stateful = isSingleton || partitionPicker != null;
+      keyResolver = partitionPicker;
     }
     outlierDetector.update(
         // Ejection is disabled for keyed services, because no other endpoint can serve the keys of
