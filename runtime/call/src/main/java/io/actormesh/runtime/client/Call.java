@@ -119,6 +119,9 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   /** The delivery to which the call belongs, or null. It is set before the call starts. */
   public @Nullable DeliveryCall delivery;
 
+  /** The action to run when the actor has received an ordered request, or null. */
+  @Nullable Runnable onDelivered;
+
   /** The share of {@code throttle.caller-in-flight}, or null until the call is admitted. */
   public @Nullable Share permit;
 
@@ -186,6 +189,41 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
     this.service = settings.service();
     this.policy = settings.policy();
     this.completionListener = completionListener;
+  }
+
+  /**
+   * Returns a new call with the context and the identity of this call, which must not have started.
+   *
+   * @param original the message that this call was created from
+   */
+  Call<C> copy(C original, long now, long deadline, CallCompletionListener<C> listener) {
+    var settings =
+        new CallSettings(
+            caller,
+            priority,
+            now,
+            deadline,
+            trace,
+            identity,
+            flow,
+            route,
+            baggage,
+            session,
+            earlierAttempts,
+            parentContext,
+            service,
+            policy);
+    Call<C> copy = new Call<>(path, target, original, settings, listener);
+    copy.invalid = invalid;
+    copy.given = given;
+    copy.delivery = delivery;
+    copy.idempotency = idempotency == null ? null : idempotency.copyFor(copy);
+    return copy;
+  }
+
+  /** Passes this call to the outermost layer. */
+  void start() {
+    path.start(this);
   }
 
   @Override

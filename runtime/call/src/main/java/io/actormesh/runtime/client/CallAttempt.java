@@ -126,6 +126,10 @@ public final class CallAttempt<C> extends OutboundCall {
   /** Sends this attempt, which must have been started. */
   public void send() {
     link.send(this);
+    if (call.onDelivered != null && endpoint.isRemoteCluster()) {
+      // Another cluster reports only the result.
+      onDelivered();
+    }
     if (call.isCompleted()) {
       // The call was canceled while it was being sent, and the canceling thread may have missed
       // this attempt.
@@ -327,6 +331,13 @@ public final class CallAttempt<C> extends OutboundCall {
     recordLoad(load);
     recordResult(null, 0);
     call.succeed(Done.getInstance());
+  }
+
+  @Override
+  protected void onDelivered() {
+    if (call.onDelivered != null) {
+      call.onDelivered.run();
+    }
   }
 
   @Override

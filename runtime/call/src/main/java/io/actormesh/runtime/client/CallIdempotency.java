@@ -31,6 +31,10 @@ public final class CallIdempotency {
     this.key = key;
   }
 
+  CallIdempotency copyFor(Call<?> other) {
+    return new CallIdempotency(other, key);
+  }
+
   @Nullable String key() {
     return key == null && call.delivery != null ? call.delivery.scoped().key() : key;
   }

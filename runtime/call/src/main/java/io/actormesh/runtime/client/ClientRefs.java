@@ -37,9 +37,9 @@ final class ClientRefs {
   private final AtomicInteger lastId = new AtomicInteger();
   private volatile @Nullable ActorPath root;
 
-  ClientRefs(ClientEnvironment environment) {
+  ClientRefs(ClientEnvironment environment, TellBuffer buffer) {
     this.environment = environment;
-    this.calls = new RefCalls(environment);
+    this.calls = new RefCalls(environment, buffer);
   }
 
   /**

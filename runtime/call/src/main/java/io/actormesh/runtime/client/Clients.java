@@ -24,10 +24,12 @@ import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
 import io.actormesh.runtime.telemetry.MirrorSnapshot;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import io.actormesh.throttle.share.LimitHolder;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
@@ -49,6 +51,7 @@ public final class Clients implements AutoCloseable {
   private final Map<String, MirrorStats> mirrored;
   private final RecentFailures failures;
   final Completions completions;
+  private final TellBuffer tells;
   private final ClientRefs refs;
   private final ConcurrentMap<ServiceContract<?>, RoutedClient<?>> clients =
       new ConcurrentHashMap<>();
@@ -62,7 +65,6 @@ public final class Clients implements AutoCloseable {
       Map<String, MirrorStats> mirrored,
       RecentFailures failures) {
     this.environment = environment;
-    this.refs = new ClientRefs(environment);
     this.mirrored = mirrored;
     this.failures = failures;
     this.path = path;
@@ -72,6 +74,8 @@ public final class Clients implements AutoCloseable {
             environment.futures().completions(),
             environment.futures().completionThreads(),
             environment.node().timers());
+    this.tells = new TellBuffer(environment.node().timers(), completions::add);
+    this.refs = new ClientRefs(environment, tells);
   }
 
   /** Returns the client for the contract's service. Repeated calls return the same object. */
@@ -214,10 +218,19 @@ public final class Clients implements AutoCloseable {
   }
 
   /**
+   * Returns a stage that completes when the messages that were sent to actor references so far have
+   * been delivered or have failed, or at the latest after the timeout.
+   */
+  public CompletionStage<?> flushTells(Duration timeout) {
+    return TellFlush.start(tells, environment.node().timers(), timeout);
+  }
+
+  /**
    * Fails all calls that are waiting for an endpoint or for a retry. Called when the node stops.
    */
   @Override
   public void close() {
+    tells.close();
     path.close();
     bulkheads.values().forEach(bulkhead -> bulkhead.waiting().close());
     externals.values().forEach(external -> external.bulkhead().waiting().close());

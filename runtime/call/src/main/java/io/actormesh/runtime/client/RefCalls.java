@@ -43,13 +43,15 @@ final class RefCalls {
   private record Warnings(AtomicLong nextNanos, AtomicLong omitted) {}
 
   private final ClientEnvironment environment;
+  private final TellBuffer buffer;
   private final ConcurrentMap<String, Warnings> warnings = new ConcurrentHashMap<>();
 
-  RefCalls(ClientEnvironment environment) {
+  RefCalls(ClientEnvironment environment, TellBuffer buffer) {
     this.environment = environment;
+    this.buffer = buffer;
   }
 
-  /** Starts the call on the current thread. Like {@code tell}, this method does not throw. */
+  /** Starts or buffers the call. Like {@code tell}, this method does not throw. */
   <C> void send(RoutedClient<C> client, Object message) {
     if (message instanceof Addressed addressed) {
       send(client.forKey(addressed.key()), addressed.message());
@@ -68,7 +70,7 @@ final class RefCalls {
               FailureDetail.of(
                   FailureCode.UNKNOWN_OPERATION, service, "", String.valueOf(e.getMessage())));
       if (Shapes.referencesIn(message).noneMatch(ref -> tryFail(ref, false, failure))) {
-        warn(service, e);
+        reportLost(service, message, e);
       }
       return;
     }
@@ -78,7 +80,7 @@ final class RefCalls {
       start(client, operation, command, replyTo);
     } catch (RuntimeException e) {
       countUnsent(client, operation.name(), FailureCode.INTERNAL);
-      complete(service, operation, replyTo, null, e);
+      complete(service, operation, message, replyTo, null, e);
     }
   }
 
@@ -90,9 +92,9 @@ final class RefCalls {
     String service = client.contract().name();
     var unused =
         client
-            .call(operation, command, CallOptions.DEFAULT)
+            .enqueue(operation, command, buffer)
             .whenComplete(
-                (reply, failure) -> complete(service, operation, replyTo, reply, failure));
+                (reply, failure) -> complete(service, operation, command, replyTo, reply, failure));
   }
 
   @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
@@ -104,6 +106,7 @@ final class RefCalls {
   private void complete(
       String service,
       Operation<?> operation,
+      Object message,
       @Nullable ActorRef<Object> replyTo,
       @Nullable Object reply,
       @Nullable Throwable failure) {
@@ -111,7 +114,7 @@ final class RefCalls {
     try {
       if (failure != null) {
         if (replyTo == null || !tryFail(replyTo, status, failure)) {
-          warn(service, failure);
+          reportLost(service, message, failure);
         }
       } else if (replyTo != null && reply != null) {
         replyTo.tell(status ? StatusReply.success(reply) : reply);
@@ -145,6 +148,11 @@ final class RefCalls {
     EdgeStats edge = metrics.edge(caller, service, operation, CallMetrics.NO_ENDPOINT);
     edge.recordStart();
     edge.recordEnd(code, 0, 0, 0);
+  }
+
+  private void reportLost(String service, Object message, Throwable failure) {
+    environment.encoding().streams().runner().system().deadLetters().tell(message);
+    warn(service, failure);
   }
 
   private void warn(String service, Throwable failure) {

@@ -243,14 +243,31 @@ final class RoutedClient<C> implements ServiceClient<C> {
         options.route() == null
             ? callFactory.validation.withCheckedElements(operation, message)
             : message;
-    Call<C> call = callFactory.call(path, operation, checked, defaults, options, listener);
+    Call<C> call = prepare(operation, checked, options, listener);
+    future.onCancel(() -> cancel(call));
+    path.start(call);
+    return future;
+  }
+
+  /** Captures the current call context, and sends a message when its turn in the buffer comes. */
+  MeshFuture<Object> enqueue(Operation<C> operation, C message, TellBuffer buffer) {
+    MeshFuture<Object> future = new MeshFuture<>(completions.executor());
+    CallCompletionListener<C> listener =
+        (call, outcome) -> complete(call, future, outcome, true, false);
+    C checked = callFactory.validation.withCheckedElements(operation, message);
+    Call<C> call = prepare(operation, checked, CallOptions.DEFAULT, listener);
+    new RefMessage<>(call, checked, defaults, listener).submit(buffer);
+    return future;
+  }
+
+  private Call<C> prepare(
+      Operation<C> operation, C message, CallOptions options, CallCompletionListener<C> listener) {
+    Call<C> call = callFactory.call(path, operation, message, defaults, options, listener);
     call.invalid = callFactory.validation.validate(call);
     if (call.invalid == null) {
       callFactory.identify(call, defaults, options);
     }
-    future.onCancel(() -> cancel(call));
-    path.start(call);
-    return future;
+    return call;
   }
 
   private void complete(

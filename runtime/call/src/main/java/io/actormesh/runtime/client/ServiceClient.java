@@ -175,8 +175,12 @@ public interface ServiceClient<C> {
 
   /**
    * Returns an actor reference that sends its messages through this client, for code that uses
-   * {@code tell}, {@code AskPattern} or {@code context.ask}. Each message starts a call on the
-   * sending thread, so it inherits the current call context.
+   * {@code tell}, {@code AskPattern} or {@code context.ask}. Each message inherits the call context
+   * of the sending thread.
+   *
+   * <p>The messages of one sender reach an entity or a singleton in order. They wait on this node
+   * in a buffer of 10,000 messages per target, also while the target is overloaded or moving. A
+   * stateless service is like a pool router: it has a buffer, but its instances run concurrently.
    *
    * <p>The reply to a request is sent to the reply ref in the message, and a rejection arrives as
    * {@code StatusReply.error}. A {@link io.actormesh.runtime.failure.MeshFailure} fails an ask

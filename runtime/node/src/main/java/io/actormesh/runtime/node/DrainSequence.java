@@ -70,7 +70,7 @@ final class DrainSequence {
    * services. All steps share a single deadline, so that the configured drain timeout bounds their
    * total duration.
    */
-  private CompletionStage<Void> completeInFlight() {
+  private CompletionStage<?> completeInFlight() {
     long deadlineNanos = timers.nowNanos() + timeout.toNanos();
     // Drain streams concurrently with the ingress, because a streaming HTTP request completes only
     // when its stream is closed.
@@ -78,13 +78,22 @@ final class DrainSequence {
     CompletionStage<?> previous =
         steps
             .terminateIngress(remaining(deadlineNanos))
-            .thenAcceptBoth(streams, (closed, drained) -> {});
+            .thenAcceptBoth(streams, (closed, drained) -> {})
+            // No other node may host the targets, so flush while this node still serves them. Half
+            // of the time is reserved for the handoffs.
+            .thenCompose(done -> steps.flushTells(timeLeft(deadlineNanos).dividedBy(2)));
     for (var drain : steps.featureDrains()) {
       previous = previous.thenCompose(done -> drain.apply(remaining(deadlineNanos)));
     }
     return previous
         .thenCompose(done -> steps.drainHost(remaining(deadlineNanos)))
-        .thenRun(steps::stopShardRegions);
+        .thenRun(steps::stopShardRegions)
+        // The last calls of the services may have sent more messages.
+        .thenCompose(done -> steps.flushTells(timeLeft(deadlineNanos)));
+  }
+
+  private Duration timeLeft(long deadlineNanos) {
+    return Duration.ofNanos(Math.max(0, deadlineNanos - timers.nowNanos()));
   }
 
   private Duration remaining(long deadlineNanos) {

@@ -24,6 +24,9 @@ interface DrainSteps {
   /** Waits for the HTTP requests in flight, and closes the ingress. */
   CompletionStage<?> terminateIngress(Duration timeout);
 
+  /** Waits for the delivery of the messages that have been sent to the clients' references. */
+  CompletionStage<?> flushTells(Duration timeout);
+
   /** Returns the steps of the features in order, such as the handoff of keyed services. */
   List<Function<Duration, CompletionStage<Done>>> featureDrains();
 

@@ -36,6 +36,11 @@ record NodeDrainSteps(NodeParts parts, FeatureHooks hooks, ConsulRegistrations r
   }
 
   @Override
+  public CompletionStage<?> flushTells(Duration timeout) {
+    return parts.clients().flushTells(timeout);
+  }
+
+  @Override
   public List<Function<Duration, CompletionStage<Done>>> featureDrains() {
     return hooks.drains;
   }

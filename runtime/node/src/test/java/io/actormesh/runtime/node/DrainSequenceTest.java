@@ -19,6 +19,7 @@ class DrainSequenceTest {
   private final DrainSequence sequence =
       new DrainSequence(new SlowSteps(), time, Duration.ofSeconds(10));
   private boolean consulResponds = true;
+  private boolean ingressIsIdle;
 
   @Test
   void stepsRunInOrderAndGetOneSecondEachAfterTheDrainTimeout() {
@@ -32,14 +33,27 @@ class DrainSequenceTest {
             "0 s: drain ingress",
             "0 s: drain streams within 10 s",
             "0 s: terminate ingress within 10 s",
+            "10 s: flush tells within 0 s",
             "10 s: hand off partitions within 1 s",
             "11 s: hand off singletons within 1 s",
             "12 s: drain host within 1 s",
             "13 s: stop shard regions",
+            "13 s: flush tells within 0 s",
             "13 s: drain links",
             "13 s: deregister",
             "13 s: flush telemetry");
     assertThat(drained).isCompletedWithValue(Duration.ofSeconds(13));
+  }
+
+  @Test
+  void bufferedTellsLeaveHalfOfTheTimeToTheHandoffs() {
+    ingressIsIdle = true;
+    var unused = sequence.drain();
+
+    time.advance(Duration.ofMinutes(1));
+
+    assertThat(log)
+        .containsSequence("0 s: flush tells within 5 s", "5 s: hand off partitions within 5 s");
   }
 
   @Test
@@ -76,12 +90,17 @@ class DrainSequenceTest {
 
     @Override
     public CompletionStage<?> drainStreams(Duration timeout) {
-      return slow("drain streams", timeout);
+      return ingressIsIdle ? instant("drain streams") : slow("drain streams", timeout);
     }
 
     @Override
     public CompletionStage<?> terminateIngress(Duration timeout) {
-      return slow("terminate ingress", timeout);
+      return ingressIsIdle ? instant("terminate ingress") : slow("terminate ingress", timeout);
+    }
+
+    @Override
+    public CompletionStage<?> flushTells(Duration timeout) {
+      return slow("flush tells", timeout);
     }
 
     @Override
