@@ -69,12 +69,13 @@ final class RefCalls {
           MeshFailure.of(
               FailureDetail.of(
                   FailureCode.UNKNOWN_OPERATION, service, "", String.valueOf(e.getMessage())));
-      if (Shapes.referencesIn(message).noneMatch(ref -> tryFail(ref, false, failure))) {
+      if (Shapes.referencesIn(message)
+          .noneMatch(ref -> tryFail(ReplyRecipient.of(ref), false, failure))) {
         reportLost(service, message, e);
       }
       return;
     }
-    ActorRef<Object> replyTo = null;
+    ReplyRecipient replyTo = null;
     try {
       replyTo = replyTo(operation, command);
       start(client, operation, command, replyTo);
@@ -85,10 +86,7 @@ final class RefCalls {
   }
 
   private <C> void start(
-      RoutedClient<C> client,
-      Operation<C> operation,
-      C command,
-      @Nullable ActorRef<Object> replyTo) {
+      RoutedClient<C> client, Operation<C> operation, C command, @Nullable ReplyRecipient replyTo) {
     String service = client.contract().name();
     var unused =
         client
@@ -98,16 +96,18 @@ final class RefCalls {
   }
 
   @SuppressWarnings("ReferenceEquality") // equals() would register a temporary reference.
-  private static <C> @Nullable ActorRef<Object> replyTo(Operation<C> operation, C command) {
+  private static <C> @Nullable ReplyRecipient replyTo(Operation<C> operation, C command) {
     ActorRef<?> replyTo = operation.replyTo(command);
-    return replyTo == null || replyTo == PlaceholderRef.INSTANCE ? null : replyTo.unsafeUpcast();
+    return replyTo == null || replyTo == PlaceholderRef.INSTANCE
+        ? null
+        : ReplyRecipient.of(replyTo.unsafeUpcast());
   }
 
   private void complete(
       String service,
       Operation<?> operation,
       Object message,
-      @Nullable ActorRef<Object> replyTo,
+      @Nullable ReplyRecipient replyTo,
       @Nullable Object reply,
       @Nullable Throwable failure) {
     boolean status = operation.replyKind() == ReplyKind.STATUS;
@@ -125,10 +125,10 @@ final class RefCalls {
   }
 
   /** Sends a failure to a reply reference. Returns false if the reference cannot accept one. */
-  private boolean tryFail(ActorRef<Object> replyTo, boolean status, Throwable failure) {
+  private boolean tryFail(ReplyRecipient replyTo, boolean status, Throwable failure) {
     if (status && failure instanceof Rejected rejected) {
       replyTo.tell(DeclaredErrors.toReply(rejected));
-    } else if (ReplyRef.acceptsFailure(replyTo)) {
+    } else if (ReplyRef.acceptsFailure(replyTo.ref())) {
       replyTo.tell(new Status.Failure(failure));
     } else if (status) {
       replyTo.tell(StatusReply.error(failure));

@@ -1,10 +1,12 @@
 package io.actormesh.runtime.context;
 
 import java.lang.StackWalker.StackFrame;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ final class ScopeStack {
     PERSISTENT_BEHAVIOR,
     FUTURE_CALLBACK,
     ACTOR_CONTEXT,
+    ASK,
+    BEHAVIOR,
+    NESTED_ACTOR,
     OTHER
   }
 
@@ -33,7 +38,7 @@ final class ScopeStack {
       new ClassValue<>() {
         @Override
         protected Kind computeValue(Class<?> type) {
-          return kindOf(type);
+          return classify(type);
         }
       };
 
@@ -46,7 +51,7 @@ final class ScopeStack {
 
   private ScopeStack() {}
 
-  private static Kind kindOf(Class<?> type) {
+  private static Kind classify(Class<?> type) {
     String name = type.getName();
     if (type == Boundary.class) {
       return Kind.BOUNDARY;
@@ -58,7 +63,15 @@ final class ScopeStack {
         && name.endsWith(".Running$HandlingCommands")) {
       return Kind.PERSISTENT_BEHAVIOR;
     }
+    if (name.startsWith(PEKKO + "actor.typed.") && name.contains("dsl.AskPattern")) {
+      return Kind.ASK;
+    }
     return switch (name) {
+      case PEKKO + "actor.typed.Behavior$" -> Kind.BEHAVIOR;
+      // Test kits run an actor on the sender's thread.
+      case PEKKO + "actor.typed.internal.adapter.ActorAdapter",
+          PEKKO + "actor.testkit.typed.internal.BehaviorTestKitImpl" ->
+          Kind.NESTED_ACTOR;
       case PEKKO + "actor.typed.internal.StashBufferImpl" -> Kind.STASH;
       case PEKKO + "actor.typed.internal.ActorContextImpl" -> Kind.ACTOR_CONTEXT;
       default -> Kind.OTHER;
@@ -70,14 +83,14 @@ final class ScopeStack {
   }
 
   /**
-   * Returns whether the thread is running an unstashed message, or a callback that was added to a
-   * future before that future completed. Either may belong to another request.
+   * Returns whether the thread is running an unstashed message, another actor, or a callback that
+   * was added to a future before that future completed. Each may belong to another request.
    */
   static boolean runsOtherWork() {
     return anyFrame(
         frame ->
-            switch (KINDS.get(frame.getDeclaringClass())) {
-              case STASH -> true;
+            switch (kindOf(frame)) {
+              case STASH, NESTED_ACTOR -> true;
               case FUTURE_CALLBACK -> frame.getMethodName().equals("tryFire");
               // Pekko Persistence runs stashed read-only commands in its own loop.
               case PERSISTENT_BEHAVIOR -> frame.getMethodName().contains("Unstash");
@@ -85,21 +98,39 @@ final class ScopeStack {
             });
   }
 
-  /** Returns whether the thread is in the Java API's {@code ActorContext.ask}. */
+  /**
+   * Returns whether the innermost ask is a behavior's call of the Java API's {@code
+   * ActorContext.ask}. That is not true of an ask in its message factory. Nor is it true of a
+   * callback or a route, which may use the context of an actor that is not a service's.
+   */
   static boolean isInContextAsk() {
-    return anyFrame(
-            frame ->
-                KINDS.get(frame.getDeclaringClass()) == Kind.ACTOR_CONTEXT
-                    && frame.getMethodName().equals("ask"))
-        && anyFrame(
-            frame -> frame.getClassName().startsWith(PEKKO + "actor.typed.javadsl.AskPattern"));
+    List<StackFrame> callers =
+        STACK.walk(
+            frames ->
+                inScope(frames)
+                    .dropWhile(frame -> kindOf(frame) != Kind.ASK)
+                    .dropWhile(frame -> kindOf(frame) == Kind.ASK)
+                    .toList());
+    return !callers.isEmpty()
+        && isJavaContextAsk(callers.get(0))
+        && callers.stream().anyMatch(frame -> kindOf(frame) == Kind.BEHAVIOR);
+  }
+
+  private static boolean isJavaContextAsk(StackFrame frame) {
+    return kindOf(frame) == Kind.ACTOR_CONTEXT
+        && frame.getMethodName().equals("ask")
+        && frame.getDescriptor().startsWith("(Ljava/lang/Class;");
   }
 
   private static boolean anyFrame(Predicate<StackFrame> condition) {
-    return STACK.walk(
-        frames ->
-            frames
-                .takeWhile(frame -> KINDS.get(frame.getDeclaringClass()) != Kind.BOUNDARY)
-                .anyMatch(condition));
+    return STACK.walk(frames -> inScope(frames).anyMatch(condition));
+  }
+
+  private static Stream<StackFrame> inScope(Stream<StackFrame> frames) {
+    return frames.takeWhile(frame -> kindOf(frame) != Kind.BOUNDARY);
+  }
+
+  private static Kind kindOf(StackFrame frame) {
+    return KINDS.get(frame.getDeclaringClass());
   }
 }

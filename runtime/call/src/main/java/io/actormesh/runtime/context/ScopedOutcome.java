@@ -32,11 +32,11 @@ public final class ScopedOutcome extends RuntimeException {
    */
   public static @Nullable WorkScope askingScope() {
     WorkScope scope = WorkScope.current();
-    // Within a scope, only a service's actor can use an actor context.
     if (scope == null || scope.origin() == null || !ScopeStack.isInContextAsk()) {
       return null;
     }
-    return WorkScope.capture();
+    WorkScope captured = WorkScope.captureVerified();
+    return captured.origin() == null ? null : captured;
   }
 
   public WorkScope scope() {

@@ -24,8 +24,10 @@ public final class PekkoAssumptions {
       """
       actor.ActorRefProvider registerTempActor unregisterTempActor
       actor.InternalActorRef sendSystemMessage getParent
+      actor.typed.Behavior$
       actor.typed.BehaviorInterceptor$ReceiveTarget signalRestart
-      actor.typed.internal.AdaptMessage adapt
+      actor.typed.internal.ActorContextImpl ask
+      actor.typed.internal.AdaptMessage adapt adapter message
       actor.typed.internal.AdaptWithRegisteredMessageAdapter
       actor.typed.internal.BehaviorImpl$FailedBehavior cause
       actor.typed.internal.InterceptorImpl interceptor nestedBehavior
@@ -33,9 +35,12 @@ public final class PekkoAssumptions {
       actor.typed.internal.ResumeSupervisor
       actor.typed.internal.StashBufferImpl
       actor.typed.internal.UnstashException cause
+      actor.typed.internal.adapter.ActorAdapter
+      actor.typed.scaladsl.AskPattern$PromiseRef ask
       cluster.ClusterEvent$ReachabilityChanged reachability
       cluster.sharding.ShardCoordinator$ActorSystemDependentAllocationStrategy start
       dispatch.sysmsg.DeathWatchNotification
+      pattern.PromiseActorRef result
       serialization.jackson.JacksonObjectMapperProvider$ createObjectMapper
       stream.ActorMaterializer create
       """;
