@@ -59,12 +59,20 @@ public final class KeyMailbox implements MailboxType, ProducesMessageQueue<KeyMa
      */
     private volatile @Nullable Node taken;
 
+    /** The destination of all messages after the actor has terminated, or null until then. */
+    private volatile @Nullable MessageQueue deadLetterQueue;
+
     @Override
     public void enqueue(ActorRef receiver, Envelope envelope) {
       Node node = new Node(ServiceMailbox.withScope(envelope));
       do {
         node.next = pushed;
       } while (!PUSHED.compareAndSet(this, node.next, node));
+      // The actor may have terminated during withScope. Its successor needs the dead letter.
+      MessageQueue deadLetters = deadLetterQueue;
+      if (deadLetters != null) {
+        cleanUp(receiver, deadLetters);
+      }
     }
 
     @Override
@@ -116,7 +124,8 @@ public final class KeyMailbox implements MailboxType, ProducesMessageQueue<KeyMa
     }
 
     @Override
-    public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+    public synchronized void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+      deadLetterQueue = deadLetters;
       for (Envelope remaining = dequeue(); remaining != null; remaining = dequeue()) {
         deadLetters.enqueue(owner, remaining);
       }

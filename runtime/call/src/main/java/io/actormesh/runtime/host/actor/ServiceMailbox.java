@@ -40,9 +40,17 @@ public final class ServiceMailbox
   public static final class Queue implements MessageQueue, UnboundedMessageQueueSemantics {
     private final NodeMessageQueue messages = new NodeMessageQueue();
 
+    /** The destination of all messages after the actor has terminated, or null until then. */
+    private volatile @Nullable MessageQueue deadLetterQueue;
+
     @Override
     public void enqueue(ActorRef receiver, Envelope envelope) {
       messages.enqueue(receiver, withScope(envelope));
+      // The actor may have terminated during withScope. Its successor needs the dead letter.
+      MessageQueue deadLetters = deadLetterQueue;
+      if (deadLetters != null) {
+        cleanUp(receiver, deadLetters);
+      }
     }
 
     @Override
@@ -61,7 +69,8 @@ public final class ServiceMailbox
     }
 
     @Override
-    public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+    public synchronized void cleanUp(ActorRef owner, MessageQueue deadLetters) {
+      deadLetterQueue = deadLetters;
       messages.cleanUp(owner, deadLetters);
     }
   }
