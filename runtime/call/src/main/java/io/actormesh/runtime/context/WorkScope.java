@@ -43,8 +43,8 @@ public final class WorkScope implements AmbientContext.Guard {
   /**
    * Returns the scope of a request's own handler.
    *
-   * @param mayRunOthers whether other requests may be waiting in the same actor. If false, reading
-   *     the context skips the inspection of the stack
+   * @param mayRunOthers whether reading the context inspects the stack for the work of other
+   *     requests. It is false for the executor of a route, whose tasks are callbacks of its request
    */
   public static WorkScope handling(RequestOrigin origin, boolean mayRunOthers) {
     return new WorkScope(origin, null, false, mayRunOthers, true);
@@ -73,7 +73,7 @@ public final class WorkScope implements AmbientContext.Guard {
     return capture(false);
   }
 
-  /** Returns the result of {@link #capture}, but inspects the stack even in a first handler. */
+  /** Returns the result of {@link #capture}, but inspects the stack even in a route. */
   public static WorkScope captureVerified() {
     return capture(true);
   }

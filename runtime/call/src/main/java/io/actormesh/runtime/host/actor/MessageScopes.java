@@ -26,7 +26,7 @@ final class MessageScopes {
 
   WorkScope ofCall(HostedCall<?> call) {
     last = call;
-    return guardLogs(WorkScope.handling(call, mayHaveStashed));
+    return guardLogs(WorkScope.handling(call, true));
   }
 
   /** Records that the behavior has returned from a call without completing it. */
