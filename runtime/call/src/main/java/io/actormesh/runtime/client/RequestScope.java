@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.context.WorkScope;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param hasPriority whether the client set the priority of the context. If false, each call has
  *     the priority of its operation
  * @param flow the hash that identifies the client in per-caller limits
+ * @param awaited returns whether the response is still outstanding
  * @hidden
  */
 @ApiStatus.Internal
-public record RequestScope(CallContext context, boolean hasPriority, int flow)
+public record RequestScope(
+    CallContext context, boolean hasPriority, int flow, BooleanSupplier awaited)
     implements RequestOrigin {
 
   /** The route label that all of the application's Pekko HTTP routes share. */
@@ -36,6 +39,11 @@ public record RequestScope(CallContext context, boolean hasPriority, int flow)
             && current.isSameRequest(context)
         ? current
         : null;
+  }
+
+  @Override
+  public boolean isAwaited() {
+    return awaited.getAsBoolean();
   }
 
   /** Runs a task with this scope and its call context set as current. */

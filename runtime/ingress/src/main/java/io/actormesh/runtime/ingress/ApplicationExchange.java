@@ -10,7 +10,7 @@ import io.actormesh.runtime.tracing.MeshSpan;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -31,15 +31,20 @@ public final class ApplicationExchange {
   record Shared(
       IngressSettings settings, Ticker ticker, RequestBody bodies, RequestCompletion completion) {}
 
+  /** A factory for the scopes of one request, whose deadline a route can change. */
+  interface Scopes {
+    RequestScope create(long deadlineNanos, BooleanSupplier awaited);
+  }
+
   public final RequestExchange exchange;
   private final Shared shared;
-  private final LongFunction<RequestScope> scopes;
+  private final Scopes scopes;
   private boolean started;
   private boolean completing;
   private long bodyBytes;
   private long reservedBytes;
 
-  ApplicationExchange(RequestExchange exchange, Shared shared, LongFunction<RequestScope> scopes) {
+  ApplicationExchange(RequestExchange exchange, Shared shared, Scopes scopes) {
     this.exchange = exchange;
     this.shared = shared;
     this.scopes = scopes;
@@ -65,7 +70,11 @@ public final class ApplicationExchange {
 
   /** Returns the scope in which the route's calls have the given deadline. */
   public RequestScope scope(long deadlineNanos) {
-    return scopes.apply(deadlineNanos);
+    return scopes.create(deadlineNanos, this::isAwaited);
+  }
+
+  private synchronized boolean isAwaited() {
+    return !completing;
   }
 
   /** Returns the span of the request, or null if the request is not sampled. */

@@ -7,7 +7,6 @@ import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +57,10 @@ final class ApplicationRequestHandler {
   }
 
   /** Returns a function that creates the request's scope for a given deadline. */
-  private LongFunction<RequestScope> scopes(RequestExchange exchange, @Nullable Priority priority) {
+  private ApplicationExchange.Scopes scopes(RequestExchange exchange, @Nullable Priority priority) {
     var baggage = BaggageHeaders.extract(exchange.head.baggageHeaders(), wiring.baggage().get());
     int flow = exchange.flow();
-    return deadlineNanos ->
+    return (deadlineNanos, awaited) ->
         new RequestScope(
             new CallContext(
                 "",
@@ -76,6 +75,7 @@ final class ApplicationRequestHandler {
                 null,
                 InheritedValues.NONE.withRequestId(exchange.head.requestId())),
             priority != null,
-            flow);
+            flow,
+            awaited);
   }
 }
