@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.diagnostics.CallStats;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
+import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -156,7 +157,7 @@ public abstract class DestinationCalls<M, R> {
     }
     R response = responseOf(call.message, outcome);
     if (options.inline()) {
-      complete(future, response, outcome);
+      WorkScope.NONE.run(() -> complete(future, response, outcome));
     } else {
       completions.add(() -> complete(future, response, outcome));
     }

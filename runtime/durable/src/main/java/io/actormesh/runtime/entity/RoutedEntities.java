@@ -5,6 +5,7 @@ import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.client.ScopedStages;
 import io.actormesh.runtime.entity.EntityRequest.Action;
 import io.actormesh.runtime.entity.EntityRequest.Reply;
 import io.actormesh.runtime.entity.EntityRequest.Status;
@@ -135,10 +136,12 @@ public final class RoutedEntities implements Entities {
     CallOrigin caller = origin == null ? null : origin.get();
     boolean needsOwner =
         action == Action.PASSIVATE || action == Action.ERASE || action == Action.RELEASE_KEYS;
-    return attempt(
-            needsOwner ? Optional.of(key) : Optional.empty(),
-            replyTo -> new EntityRequest(action, service, key, name, from, limit, caller, replyTo),
-            1)
+    return ScopedStages.of(
+            attempt(
+                needsOwner ? Optional.of(key) : Optional.empty(),
+                replyTo ->
+                    new EntityRequest(action, service, key, name, from, limit, caller, replyTo),
+                1))
         .thenApply(reply -> orThrow(action, reply));
   }
 

@@ -142,7 +142,11 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
     }
     if (writes != null && phase() == ActorPhase.IDLE) {
       Set<ReplyRef> calls = ReplyRefs.in(message);
-      writes.begin(context, calls.size() == 1 ? calls.iterator().next().context() : null);
+      writes.begin(
+          context,
+          calls.size() == 1
+              ? calls.iterator().next().context()
+              : calls.isEmpty() ? pipedContextOf(message) : null);
     }
     return super.receiveOther(context, message, target);
   }

@@ -2,6 +2,8 @@ package io.actormesh.runtime.host.actor;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.RequestOrigin;
 import io.actormesh.runtime.context.WorkScope;
 import io.actormesh.runtime.host.dispatch.Handler;
 import io.actormesh.runtime.host.dispatch.HandlerSlot;
@@ -104,6 +106,12 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     @SuppressWarnings("unchecked") // Behaviors also receive messages outside their protocol.
     C command = (C) (message instanceof PipedResult piped ? piped.message() : message);
     return resume(context, observe(context, scope.call(() -> forward(context, command, target))));
+  }
+
+  /** Returns the context of the request that piped a message, or null for any other message. */
+  protected static @Nullable CallContext pipedContextOf(Object message) {
+    RequestOrigin origin = message instanceof PipedResult piped ? piped.scope().origin() : null;
+    return origin == null ? null : origin.context();
   }
 
   /**
