@@ -34,7 +34,7 @@ public final class LostContexts {
    */
   public void check(@Nullable String owner, String target) {
     WorkScope scope = WorkScope.current();
-    String service = scope == null ? owner : scope.service();
+    String service = scope == null || scope.service() == null ? owner : scope.service();
     boolean hidden = scope != null && scope.origin() != null;
     if (service == null || service.isEmpty() || !(hidden || serving.test(service))) {
       return;

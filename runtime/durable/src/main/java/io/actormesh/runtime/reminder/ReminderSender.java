@@ -1,6 +1,7 @@
 package io.actormesh.runtime.reminder;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
@@ -163,12 +164,28 @@ public final class ReminderSender<C> {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
       var unused =
           (hasKeyField ? client : client.forKey(reminder.key()))
-              .call(stored.operation(), stored.message(), CallOptions.DEFAULT)
+              .call(stored.operation(), stored.message(), callOptions())
               .whenCompleteAsync(
                   (reply, failure) -> onDeliveryCompleted(lane, reminder, failure), blocking);
     } catch (RuntimeException e) {
       onDeliveryCompleted(lane, reminder, e);
     }
+  }
+
+  /** Names the caller, so that a reminder is not reported as a call that has lost its request. */
+  private CallOptions callOptions() {
+    return new CallOptions(
+        null,
+        null,
+        client.contract().name(),
+        null,
+        null,
+        0,
+        null,
+        Baggage.EMPTY,
+        null,
+        false,
+        null);
   }
 
   private void onDeliveryCompleted(
