@@ -13,18 +13,6 @@ import org.slf4j.MDC;
 public final class LogContext {
   private LogContext() {}
 
-  /** Calls {@link AmbientContext#enter}, and sets the entries of the MDC. */
-  public static @Nullable CallContext enter(CallContext context) {
-    var unused = show(context);
-    return AmbientContext.enter(context);
-  }
-
-  /** Reverts {@link #enter}. Entries that the call did not set are left alone. */
-  public static void leave(@Nullable CallContext previous) {
-    var unused = show(previous);
-    AmbientContext.leave(previous);
-  }
-
   /** Sets the entries of the MDC, and returns the context whose entries they replace. */
   @SuppressWarnings("ReferenceEquality") // The comparison only saves work.
   public static @Nullable CallContext show(@Nullable CallContext context) {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.replay;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.LogContext;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -67,7 +68,8 @@ public final class HandlerOutcome {
 
   private static CompletionStage<?> start(
       CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
-    CallContext outer = LogContext.enter(context);
+    CallContext outerLogged = LogContext.show(context);
+    CallContext outer = AmbientContext.enter(context);
     try {
       CompletionStage<?> stage = handler.call();
       return stage != null
@@ -77,7 +79,8 @@ public final class HandlerOutcome {
     } catch (Exception | LinkageError | AssertionError e) {
       return CompletableFuture.failedFuture(e);
     } finally {
-      LogContext.leave(outer);
+      AmbientContext.leave(outer);
+      var unused = LogContext.show(outerLogged);
     }
   }
 
