@@ -17,9 +17,11 @@ import org.apache.pekko.pattern.StatusReply;
  * io.actormesh.runtime.failure.MeshFailure} no later than 20 ms after the call's deadline. Futures
  * complete on the mesh's executor. Canceling a future cancels the call.
  *
- * <p>When a client is used inside a service's message handler, its calls inherit the deadline,
- * priority and trace context of the call being handled. After the handler has returned, use {@link
- * #onBehalfOf} to specify the parent call explicitly.
+ * <p>Calls inherit the identity, trace, priority, request ID and deadline of the request for which
+ * they are made. That context follows the request from its handler into the callbacks of the mesh's
+ * futures and into the results of {@code pipeToSelf} and {@code context.ask}. The deadline applies
+ * only while the request's caller waits. Where the request is unknown, such as in an unstashed
+ * message or on the application's own thread, use {@link #onBehalfOf}.
  *
  * @param <C> the protocol of the service
  */
@@ -152,15 +154,17 @@ public interface ServiceClient<C> {
 
   /**
    * Returns a client whose calls are made on behalf of the call to which {@code replyTo} belongs.
-   * The calls inherit that call's deadline, priority and trace context. This method is needed for
-   * calls that are made after the message handler has returned.
+   * The calls inherit that call's context, and keep its deadline even after the reply. This method
+   * is needed only where the mesh cannot determine the request: in an unstashed message, and on the
+   * application's own threads and futures.
    */
   ServiceClient<C> onBehalfOf(ActorRef<?> replyTo);
 
   /**
    * Returns a client for work that must outlive the call being handled, such as canceling a
    * reservation. Its calls use the given deadline instead of inheriting the parent's deadline. They
-   * still inherit the priority and trace context.
+   * still inherit the rest of the context. Calls without a context are not reported as having lost
+   * it.
    */
   ServiceClient<C> detached(Duration deadline);
 
