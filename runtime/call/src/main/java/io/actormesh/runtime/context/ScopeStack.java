@@ -87,15 +87,33 @@ final class ScopeStack {
    * was added to a future before that future completed. Each may belong to another request.
    */
   static boolean runsOtherWork() {
-    return anyFrame(
-        frame ->
-            switch (kindOf(frame)) {
-              case STASH, NESTED_ACTOR -> true;
-              case FUTURE_CALLBACK -> frame.getMethodName().equals("tryFire");
-              // Pekko Persistence runs stashed read-only commands in its own loop.
-              case PERSISTENT_BEHAVIOR -> frame.getMethodName().contains("Unstash");
-              default -> false;
-            });
+    return mayRunOtherWork()
+        && anyFrame(
+            frame ->
+                switch (kindOf(frame)) {
+                  case STASH, NESTED_ACTOR -> true;
+                  case FUTURE_CALLBACK -> frame.getMethodName().equals("tryFire");
+                  // Pekko Persistence runs stashed read-only commands in its own loop.
+                  case PERSISTENT_BEHAVIOR -> frame.getMethodName().contains("Unstash");
+                  default -> false;
+                });
+  }
+
+  /** Returns false if the classes on the stack already rule out the work of another request. */
+  private static boolean mayRunOtherWork() {
+    Class<?>[] classes = StackClasses.read();
+    for (int i = 0; classes != null && i < classes.length; i++) {
+      switch (KINDS.get(classes[i])) {
+        case BOUNDARY -> {
+          return false;
+        }
+        case STASH, NESTED_ACTOR, FUTURE_CALLBACK, PERSISTENT_BEHAVIOR -> {
+          return true;
+        }
+        default -> {}
+      }
+    }
+    return classes == null;
   }
 
   /**
