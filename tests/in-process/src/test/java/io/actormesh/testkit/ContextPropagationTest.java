@@ -67,7 +67,7 @@ class ContextPropagationTest {
   /** A caller whose values all differ from those of other callers, except for the priority. */
   private record User(int number) {
     TraceContext trace() {
-      return new TraceContext(1, number, 1, (byte) 0, null);
+      return new TraceContext(1, number, 1, (byte) 0, "");
     }
 
     Priority priority() {
@@ -143,13 +143,13 @@ class ContextPropagationTest {
                 Directives.extractExecutionContext(
                     executor ->
                         Directives.onSuccess(
-                            CompletableFuture.supplyAsync(
-                                    () ->
-                                        backend
+                            CompletableFuture.completedFuture(backend)
+                                .thenComposeAsync(
+                                    client ->
+                                        client
                                             .ask(Inspect::new)
                                             .thenComposeAsync(first -> inspect(backend), executor),
-                                    task -> new Thread(task, "foreign").start())
-                                .thenCompose(result -> result),
+                                    task -> new Thread(task, "foreign").start()),
                             Directives::complete))));
   }
 
@@ -216,7 +216,7 @@ class ContextPropagationTest {
     for (int round = 0; round < 4; round++) {
       Map<User, CompletableFuture<Object>> results = new LinkedHashMap<>();
       for (Style style : Style.values()) {
-        User user = new User(100 * round + style.ordinal() + 1);
+        User user = new User(100 * round + results.size() + 1);
         results.put(user, run(front(keyed), user, style));
       }
       for (var result : results.entrySet()) {

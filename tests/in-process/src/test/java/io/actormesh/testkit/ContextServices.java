@@ -212,8 +212,8 @@ final class ContextServices {
         case THEN_COMBINE ->
             reply(
                 check(true)
-                    .thenCombine(foreign(), (first, second) -> inspect(backend))
-                    .thenCompose(result -> result),
+                    .thenCombine(foreign(), (first, second) -> List.of(inspect(backend)))
+                    .thenCompose(result -> result.get(0)),
                 replyTo);
         case EXCEPTIONALLY_COMPOSE ->
             reply(check(false).exceptionallyCompose(next::apply), replyTo);
