@@ -23,11 +23,9 @@ import org.jspecify.annotations.Nullable;
  *     inherit the identity
  * @param baggage the values propagated with the call, such as request headers that traffic rules
  *     match on. Nested calls inherit the baggage
- * @param delivery an opaque value from which nested calls derive their idempotency keys, or null
- *     unless the call handles an event or a topic message
  * @param inherited an opaque value that holds further values that nested calls inherit, such as the
  *     {@link #requestId}
- * @param nestedCalls an opaque value in which nested calls record their state, or null
+ * @param nestedCalls an opaque value that holds the state that nested calls share, or null
  */
 public record CallContext(
     String service,
@@ -39,7 +37,6 @@ public record CallContext(
     @Nullable TraceContext trace,
     @Nullable String identity,
     Baggage baggage,
-    @Nullable DeliveryContext delivery,
     InheritedValues inherited,
     @Nullable NestedCalls nestedCalls) {
 
@@ -52,7 +49,7 @@ public record CallContext(
   public CallContext {}
 
   /**
-   * Creates a context that does not track its nested calls.
+   * Creates a context whose nested calls belong to a delivery, if one is given.
    *
    * @hidden
    */
@@ -79,9 +76,8 @@ public record CallContext(
         trace,
         identity,
         baggage,
-        delivery,
         inherited,
-        null);
+        delivery == null ? null : new NestedCalls(delivery));
   }
 
   /** Creates the context of a call that is not part of a delivery. */
@@ -105,8 +101,8 @@ public record CallContext(
         trace,
         identity,
         baggage,
-        null,
-        InheritedValues.NONE);
+        InheritedValues.NONE,
+        null);
   }
 
   /**
@@ -147,9 +143,8 @@ public record CallContext(
    * @hidden
    */
   @ApiStatus.Internal
-  @Override
   public @Nullable DeliveryContext delivery() {
-    return delivery;
+    return nestedCalls == null ? null : nestedCalls.delivery();
   }
 
   /**

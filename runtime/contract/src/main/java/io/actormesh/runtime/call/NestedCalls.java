@@ -4,8 +4,9 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nested calls that can explain why a call has no reply: those in flight, and the last one that
- * failed. This class is thread-safe. Only the nested calls of one parent share its lock.
+ * The state that the nested calls of one parent share: their delivery, and the calls that can
+ * explain why the parent has no reply, which are those in flight and the last one that failed. This
+ * class is thread-safe. Only the nested calls of one parent share its lock.
  *
  * @hidden
  */
@@ -40,10 +41,25 @@ public final class NestedCalls {
    */
   public record Summary(String text, long sinceNanos) {}
 
+  private final @Nullable DeliveryContext delivery;
   private @Nullable Entry first;
   private @Nullable Entry last;
   private @Nullable Entry failed;
   private @Nullable String failureCode;
+
+  /**
+   * Creates the state of a parent without nested calls.
+   *
+   * @param delivery the value from which nested calls derive their idempotency keys, or null unless
+   *     the parent handles an event or a topic message
+   */
+  public NestedCalls(@Nullable DeliveryContext delivery) {
+    this.delivery = delivery;
+  }
+
+  @Nullable DeliveryContext delivery() {
+    return delivery;
+  }
 
   /** Records the start of a call. The result must be passed to {@link #onCompleted} once. */
   public synchronized Entry onStarted(String service, String operation, long nowNanos) {

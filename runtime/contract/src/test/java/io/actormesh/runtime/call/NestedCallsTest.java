@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class NestedCallsTest {
 
-  private final NestedCalls calls = new NestedCalls();
+  private final NestedCalls calls = new NestedCalls(null);
 
   @Test
   void namesOldestCallInFlightWhateverTheOrderOfCompletion() {

@@ -476,9 +476,8 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
         span == null ? inbound.trace() : span.trace(),
         inbound.identity(),
         inbound.values().baggage(),
-        delivery == null ? null : DeliveryScope.within(delivery),
         inbound.values().inherited(),
-        oneWay() ? null : new NestedCalls());
+        new NestedCalls(delivery == null ? null : DeliveryScope.within(delivery)));
   }
 
   /**
