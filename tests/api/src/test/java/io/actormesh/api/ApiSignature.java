@@ -115,8 +115,12 @@ final class ApiSignature {
   }
 
   private static Stream<Type> supertypes(Class<?> type) {
+    Class<?> parent = type.getSuperclass();
+    // A program cannot name a package-private superclass, and sees that class's supertypes instead.
+    boolean hidden = parent != null && !isAccessible(parent.getModifiers(), parent);
     return Stream.concat(
-        Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()));
+        hidden ? supertypes(parent) : Stream.ofNullable(type.getGenericSuperclass()),
+        Stream.of(type.getGenericInterfaces()));
   }
 
   private static String parameters(Executable member) {
