@@ -58,8 +58,7 @@ public record RequestScope(
   public void replaceCurrent() {
     RequestScope current = of(AmbientContext.current());
     if (current != null && current.isSameRequest(context)) {
-      var unusedGuard = AmbientContext.setGuard(WorkScope.handling(this, false));
-      var unused = AmbientContext.enter(context);
+      AmbientContext.replace(context, WorkScope.handling(this, false));
     }
   }
 

@@ -2,7 +2,6 @@ package io.actormesh.runtime.context;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.LogContext;
 import io.actormesh.runtime.tracing.MeshSpan;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,7 @@ public final class WorkScope implements AmbientContext.Guard {
   private final boolean continuation;
   private final boolean mayRunOthers;
   private final boolean logsRequest;
+  private final AmbientContext.Frame frame;
 
   private WorkScope(
       @Nullable RequestOrigin origin,
@@ -38,6 +38,10 @@ public final class WorkScope implements AmbientContext.Guard {
     this.continuation = continuation;
     this.mayRunOthers = mayRunOthers;
     this.logsRequest = logsRequest;
+    CallContext context = origin == null ? null : origin.context();
+    this.frame =
+        new AmbientContext.Frame(
+            context, this, context == null || logsRequest ? context : anonymous(context));
   }
 
   /**
@@ -109,18 +113,12 @@ public final class WorkScope implements AmbientContext.Guard {
 
   /** Runs a task with this scope's context, MDC entries and span, and returns its result. */
   public <R extends @Nullable Object> R call(Supplier<R> task) {
-    CallContext context = origin == null ? null : origin.context();
-    CallContext outerContext = AmbientContext.enter(context);
-    AmbientContext.Guard outerGuard = AmbientContext.setGuard(this);
-    CallContext outerLogged =
-        LogContext.show(context == null || logsRequest ? context : anonymous(context));
+    AmbientContext.Frame outer = AmbientContext.swap(frame);
     try {
       MeshSpan span = origin == null || !logsRequest ? null : origin.span();
       return span == null ? ScopeStack.enter(task) : span.runInScope(() -> ScopeStack.enter(task));
     } finally {
-      var unusedLogged = LogContext.show(outerLogged);
-      var unusedGuard = AmbientContext.setGuard(outerGuard);
-      AmbientContext.leave(outerContext);
+      var unused = AmbientContext.swap(outer);
     }
   }
 

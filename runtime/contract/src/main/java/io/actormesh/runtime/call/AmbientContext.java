@@ -18,42 +18,62 @@ public final class AmbientContext {
     @Nullable CallContext check(CallContext context);
   }
 
-  /** The values of one thread, which are kept together so that they need only one lookup. */
-  static final class State {
-    @Nullable CallContext context;
-    @Nullable Guard guard;
+  /**
+   * The values of a thread. They are replaced together, because the garbage collector's write
+   * barrier makes each store into a thread-local variable more expensive than an allocation.
+   *
+   * @param logged the context whose entries are in the MDC
+   */
+  public record Frame(
+      @Nullable CallContext context, @Nullable Guard guard, @Nullable CallContext logged) {}
 
-    /** The context whose entries are in the MDC. */
-    @Nullable CallContext logged;
-  }
-
-  static final ThreadLocal<State> STATE = ThreadLocal.withInitial(State::new);
+  private static final Frame EMPTY = new Frame(null, null, null);
+  private static final ThreadLocal<@Nullable Frame> CURRENT = new ThreadLocal<>();
 
   private AmbientContext() {}
 
   /** Returns the context of the call that this thread is processing, or null if there is none. */
   public static @Nullable CallContext current() {
-    State state = STATE.get();
-    return state.context == null || state.guard == null
-        ? state.context
-        : state.guard.check(state.context);
+    Frame frame = frame();
+    return frame.context == null || frame.guard == null
+        ? frame.context
+        : frame.guard.check(frame.context);
   }
 
   /** Returns the context that was entered last, whether or not it applies to the running code. */
   public static @Nullable CallContext unguarded() {
-    return STATE.get().context;
+    return frame().context;
   }
 
   public static @Nullable Guard guard() {
-    return STATE.get().guard;
+    return frame().guard;
   }
 
-  /** Sets the guard, and returns the previous one, which must be restored in a finally block. */
-  public static @Nullable Guard setGuard(@Nullable Guard guard) {
-    State state = STATE.get();
-    Guard previous = state.guard;
-    state.guard = guard;
+  private static Frame frame() {
+    Frame frame = CURRENT.get();
+    return frame == null ? EMPTY : frame;
+  }
+
+  /**
+   * Sets all values of the thread, including its MDC entries. Returns the previous values, which
+   * must be passed to this method in a finally block.
+   */
+  @SuppressWarnings("ReferenceEquality") // The comparisons only save work.
+  public static Frame swap(Frame next) {
+    Frame previous = frame();
+    if (next != previous) {
+      // Null is stored without a write barrier. Unlike remove(), it keeps the thread's entry.
+      CURRENT.set(next == EMPTY ? null : next);
+      if (next.logged != previous.logged) {
+        LogContext.replace(previous.logged, next.logged);
+      }
+    }
     return previous;
+  }
+
+  /** Replaces the context and the guard until the thread's current scope ends. */
+  public static void replace(CallContext context, Guard guard) {
+    CURRENT.set(new Frame(context, guard, frame().logged));
   }
 
   /**
@@ -61,14 +81,13 @@ public final class AmbientContext {
    * to {@link #leave} in a finally block.
    */
   public static @Nullable CallContext enter(@Nullable CallContext context) {
-    State state = STATE.get();
-    CallContext previous = state.context;
-    state.context = context;
-    return previous;
+    Frame previous = frame();
+    CURRENT.set(new Frame(context, previous.guard, previous.logged));
+    return previous.context;
   }
 
   /** Restores the context that was current before {@link #enter} was called. */
   public static void leave(@Nullable CallContext previous) {
-    STATE.get().context = previous;
+    var unused = enter(previous);
   }
 }

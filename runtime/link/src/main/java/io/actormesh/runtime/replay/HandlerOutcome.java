@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.LogContext;
 import io.actormesh.runtime.failure.MeshFailure;
 import java.util.Collection;
 import java.util.Collections;
@@ -68,8 +67,7 @@ public final class HandlerOutcome {
 
   private static CompletionStage<?> start(
       CallContext context, Callable<@Nullable CompletionStage<?>> handler) {
-    CallContext outerLogged = LogContext.show(context);
-    CallContext outer = AmbientContext.enter(context);
+    var outer = AmbientContext.swap(new AmbientContext.Frame(context, null, context));
     try {
       CompletionStage<?> stage = handler.call();
       return stage != null
@@ -79,8 +77,7 @@ public final class HandlerOutcome {
     } catch (Exception | LinkageError | AssertionError e) {
       return CompletableFuture.failedFuture(e);
     } finally {
-      AmbientContext.leave(outer);
-      var unused = LogContext.show(outerLogged);
+      var unused = AmbientContext.swap(outer);
     }
   }
 

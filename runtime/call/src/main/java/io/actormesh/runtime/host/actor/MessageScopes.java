@@ -24,8 +24,9 @@ final class MessageScopes {
   /** The request of the last message, which a pending write belongs to, or null. */
   private @Nullable RequestOrigin last;
 
-  WorkScope ofCall(HostedCall<?> call) {
-    last = call;
+  WorkScope ofCall(HostedCall<?> call, ActorPhase phase) {
+    // Only a persistent behavior writes, and the store would cost every call a write barrier.
+    last = phase == ActorPhase.PLAIN ? null : call;
     return guardLogs(WorkScope.handling(call, true));
   }
 

@@ -347,8 +347,8 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
       HostedCall<C> call, C message, TypedActorContext<?> context, ReceiveTarget<C> target) {
     stage = stage.onWork();
     currentCall = call;
-    var unused = instance.watchdog().enter(this, call);
-    Behavior<C> result = scopes.ofCall(call).call(() -> target.apply(context, message));
+    instance.watchdog().onCallStarted(this, call);
+    Behavior<C> result = scopes.ofCall(call, phase).call(() -> target.apply(context, message));
     if (Behavior.isUnhandled(result)) {
       currentCall = null;
       call.fail(RefusalMessages.unhandled(call.operation()), Outcome.IGNORED);

@@ -1,12 +1,33 @@
 package io.actormesh.runtime.host.dispatch;
 
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /** The record of what one thread is handling. Only that thread writes it, and takes no lock. */
 public final class HandlerSlot {
   /** One invocation of a handler. Invocations are compared by identity. */
-  record Invocation(Handler handler, Object subject) {}
+  static final class Invocation {
+    private final Handler handler;
+    private final Object message;
+
+    /** The call that the message stands for. The watchdog may see it one sample late. */
+    private @Nullable Object call;
+
+    private Invocation(Handler handler, Object message) {
+      this.handler = handler;
+      this.message = message;
+    }
+
+    Handler handler() {
+      return handler;
+    }
+
+    Object subject() {
+      Object started = call;
+      return started == null ? message : started;
+    }
+  }
 
   /** The position of the value. The rest of the array is padding against false sharing. */
   private static final int INDEX = 16;
@@ -23,6 +44,17 @@ public final class HandlerSlot {
 
   void enter(Handler handler, Object subject) {
     padded.setRelease(INDEX, new Invocation(handler, subject));
+  }
+
+  /** Reuses the invocation for its first call, because a second store costs a write barrier. */
+  void onCallStarted(Handler handler, Object call) {
+    Invocation current = padded.getPlain(INDEX);
+    if (current != null && current.call == null) {
+      VarHandle.releaseFence();
+      current.call = call;
+    } else {
+      enter(handler, call);
+    }
   }
 
   /** Records that the thread has left the actor. */

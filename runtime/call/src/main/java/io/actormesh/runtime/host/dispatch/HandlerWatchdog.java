@@ -42,6 +42,11 @@ public final class HandlerWatchdog {
     return slot;
   }
 
+  /** Records that the handler on the current thread has turned to a call. */
+  public void onCallStarted(Handler handler, Object call) {
+    currentSlot.get().onCallStarted(handler, call);
+  }
+
   private HandlerSlot newSlot() {
     HandlerSlot slot = new HandlerSlot();
     slots.add(slot);

@@ -21,7 +21,6 @@ public final class RunningHandler {
 
   private final HandlerSlot slot;
   private final HandlerSlot.Invocation invocation;
-  private final long stuckNanos;
   private volatile long runningNanos;
   private long intervalNanos;
   private long stalledNanos;
@@ -29,8 +28,6 @@ public final class RunningHandler {
   RunningHandler(HandlerSlot slot, HandlerSlot.Invocation invocation) {
     this.slot = slot;
     this.invocation = invocation;
-    this.stuckNanos =
-        Math.max(MIN_STUCK_NANOS, invocation.handler().timeoutNanosOf(invocation.subject()));
   }
 
   synchronized void onSample(long nanos) {
@@ -56,7 +53,8 @@ public final class RunningHandler {
 
   /** Returns whether the handler has run for longer than its timeout, and for at least 5 s. */
   public boolean isStuck() {
-    return runningNanos >= stuckNanos;
+    long nanos = runningNanos;
+    return nanos >= MIN_STUCK_NANOS && nanos >= handler().timeoutNanosOf(invocation.subject());
   }
 
   public Handler handler() {
