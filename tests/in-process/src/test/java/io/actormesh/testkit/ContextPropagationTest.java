@@ -138,6 +138,14 @@ class ContextPropagationTest {
                             backend.ask(Inspect::new).thenComposeAsync(first -> inspect(backend)),
                             Directives::complete))),
         Directives.path(
+            "promise",
+            () -> {
+              CompletableFuture<String> promise = new CompletableFuture<>();
+              CompletionStage<String> callback = promise.thenCompose(value -> inspect(backend));
+              promise.complete("");
+              return Directives.onSuccess(callback, Directives::complete);
+            }),
+        Directives.path(
             "executor",
             () ->
                 Directives.extractExecutionContext(
@@ -414,6 +422,11 @@ class ContextPropagationTest {
   @Test
   void executorOfRouteSuppliesTheContextOfCallbackThatHasNone() throws Exception {
     assertThat(fetch("/executor")).contains("request=request-1");
+  }
+
+  @Test
+  void callbackOnPromiseDoesNotInheritTheRouteThatCompletesIt() throws Exception {
+    assertThat(fetch("/promise")).contains("request=null");
   }
 
   private String fetch(String path) throws Exception {

@@ -21,6 +21,9 @@ final class ScopeStack {
 
   private static final String PEKKO = "org.apache.pekko.";
 
+  private static final List<String> LIBRARIES =
+      List.of("java.", "scala.", PEKKO, "io.actormesh.runtime.");
+
   /** The role of a class, which is cached because reading a frame's method name is slow. */
   private enum Kind {
     BOUNDARY,
@@ -97,6 +100,26 @@ final class ScopeStack {
                   case PERSISTENT_BEHAVIOR -> frame.getMethodName().contains("Unstash");
                   default -> false;
                 });
+  }
+
+  /**
+   * Returns whether the thread is running a callback because the application has completed a future
+   * itself. The callbacks that Pekko or an executor runs belong to the current request.
+   */
+  static boolean runsCallbackOfApplication() {
+    if (!mayRunOtherWork()) {
+      return false;
+    }
+    List<StackFrame> frames = STACK.walk(all -> inScope(all).toList());
+    for (int i = 1; i < frames.size(); i++) {
+      StackFrame callee = frames.get(i - 1);
+      if (callee.getDeclaringClass() == CompletableFuture.class
+          && callee.getMethodName().startsWith("complete")
+          && LIBRARIES.stream().noneMatch(frames.get(i).getClassName()::startsWith)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns false if the classes on the stack already rule out the work of another request. */

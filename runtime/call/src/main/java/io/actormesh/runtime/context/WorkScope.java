@@ -47,8 +47,8 @@ public final class WorkScope implements AmbientContext.Guard {
   /**
    * Returns the scope of a request's own handler.
    *
-   * @param mayRunOthers whether reading the context inspects the stack for the work of other
-   *     requests. It is false for the executor of a route, whose tasks are callbacks of its request
+   * @param mayRunOthers whether any callback on the stack may belong to another request. It is
+   *     false for the executor of a route, whose tasks are callbacks of its request
    */
   public static WorkScope handling(RequestOrigin origin, boolean mayRunOthers) {
     return new WorkScope(origin, null, false, mayRunOthers, true);
@@ -77,7 +77,7 @@ public final class WorkScope implements AmbientContext.Guard {
     return capture(false);
   }
 
-  /** Returns the result of {@link #capture}, but inspects the stack even in a route. */
+  /** Returns the result of {@link #capture}, but distrusts every callback even in a route. */
   public static WorkScope captureVerified() {
     return capture(true);
   }
@@ -90,7 +90,7 @@ public final class WorkScope implements AmbientContext.Guard {
     if (!(AmbientContext.guard() instanceof WorkScope scope && scope.owns(context))) {
       return verify ? NONE : continuing(() -> context);
     }
-    if (scope.origin == null || ((verify || scope.mayRunOthers) && ScopeStack.runsOtherWork())) {
+    if (scope.origin == null || (verify ? ScopeStack.runsOtherWork() : scope.runsOtherWork())) {
       return unknown(context.service());
     }
     return scope.continuation && scope.logsRequest ? scope : continuing(scope.origin);
@@ -137,10 +137,14 @@ public final class WorkScope implements AmbientContext.Guard {
     if (origin == null || !owns(context)) {
       return context;
     }
-    if (mayRunOthers && ScopeStack.runsOtherWork()) {
+    if (runsOtherWork()) {
       return null;
     }
     return !continuation || origin.isAwaited() ? context : withoutDeadline(context);
+  }
+
+  private boolean runsOtherWork() {
+    return mayRunOthers ? ScopeStack.runsOtherWork() : ScopeStack.runsCallbackOfApplication();
   }
 
   /** Returns whether a context is this scope's, and not one that was entered within it. */
