@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.ClosedLoopLoad.Sample;
 import io.actormesh.it.KeepAliveLoad.Client;
 import io.actormesh.it.KeepAliveLoad.Protocol;
@@ -16,6 +18,7 @@ import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
+import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +48,9 @@ class ProcessFaultsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int WORK_MILLIS = 20;
 
+  /** A policy change waits about 5 s for a paused node, which must not be removed meanwhile. */
+  private static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after=8s";
+
   private static JvmNode first;
   private static JvmNode second;
   private static JvmNode third;
@@ -53,11 +59,16 @@ class ProcessFaultsTest {
   @BeforeAll
   static void start(JvmMesh mesh) {
     List<JvmNode> nodes =
-        Driver.start(mesh, mesh.node("first"), mesh.node("second"), mesh.node("third"));
+        Driver.start(mesh, node(mesh, "first"), node(mesh, "second"), node(mesh, "third"));
     first = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);
-    driver = Driver.join(mesh);
+    Config config = ConfigFactory.parseString(STABLE_AFTER).withFallback(ConfigFactory.load("it"));
+    driver = Driver.start(mesh, ProbeNode.builder(Driver.NAME), "none", config);
+  }
+
+  private static JvmNodeBuilder node(JvmMesh mesh, String name) {
+    return mesh.node(name).jvm("-D" + STABLE_AFTER);
   }
 
   @AfterAll
