@@ -318,7 +318,7 @@ abstract class IdempotencyContract {
     Sql.execute(url, "update " + keys().replace(" where ", " set status = 3 where "));
 
     assertThat(failure(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo))).code())
-        .isEqualTo(FailureCode.IDEMPOTENCY_KEY_IN_USE);
+        .isEqualTo(FailureCode.REJECTED);
   }
 
   @ParameterizedTest

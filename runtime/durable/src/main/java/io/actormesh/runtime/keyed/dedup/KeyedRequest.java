@@ -88,11 +88,6 @@ record KeyedRequest(
           "the entity persisted events while the first call with this idempotency key was"
               + " unanswered, so that call may have taken effect; it was not run again. If the"
               + " entity's events show that it has not, run 'meshctl entities release-keys'");
-    } else if (first.status() == Status.REJECTED) {
-      // REPLY_LOST would report a rejected call as one that took effect.
-      failInUse(
-          "the first call with this idempotency key was answered with an error, but the operation"
-              + " no longer replies with a StatusReply; the call was not run again");
     } else {
       fail(
           Result.REPLY_LOST,
