@@ -22,6 +22,7 @@ import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.failure.DeadlineExceeded;
+import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.ContextServices.Backend;
@@ -311,6 +312,41 @@ class ContextPropagationTest {
             }));
 
     gate(id).complete("");
+
+    assertThat(get(later)).isEqualTo(ANN.call("own") + ANN.mdc());
+  }
+
+  @Test
+  void otherCallbackOfTheReplyHasItsOwnDeadline() throws Exception {
+    CompletableFuture<String> later = new CompletableFuture<>();
+    var answered =
+        start(
+            entity(""),
+            ANN,
+            (context, backend, replyTo) -> {
+              CompletionStage<String> result = hold(backend);
+              MeshReplies.reply(replyTo, result);
+              var unused =
+                  result.thenCompose(value -> inspect(backend)).thenAccept(later::complete);
+            });
+
+    gate(id).complete("");
+
+    get(answered);
+    assertThat(get(later)).isEqualTo(ANN.call("own") + ANN.mdc());
+  }
+
+  @Test
+  void callInTheHandlerAfterTheReplyHasItsOwnDeadline() throws Exception {
+    CompletableFuture<String> later = new CompletableFuture<>();
+    get(
+        start(
+            entity(""),
+            ANN,
+            (context, backend, replyTo) -> {
+              replyTo.tell("accepted");
+              var unused = inspect(backend).thenAccept(later::complete);
+            }));
 
     assertThat(get(later)).isEqualTo(ANN.call("own") + ANN.mdc());
   }

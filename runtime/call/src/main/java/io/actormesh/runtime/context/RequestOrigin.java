@@ -15,6 +15,11 @@ public interface RequestOrigin {
     return false;
   }
 
+  /** Returns whether the reply has been sent, or is ready and about to be sent. */
+  default boolean isAnswered() {
+    return false;
+  }
+
   /** Returns the span of the request, or null if it is not traced. */
   default @Nullable MeshSpan span() {
     return null;

@@ -140,7 +140,8 @@ public final class WorkScope implements AmbientContext.Guard {
     if (runsOtherWork()) {
       return null;
     }
-    return !continuation || origin.isAwaited() ? context : withoutDeadline(context);
+    boolean applies = !origin.isAnswered() && (!continuation || origin.isAwaited());
+    return applies ? context : withoutDeadline(context);
   }
 
   private boolean runsOtherWork() {

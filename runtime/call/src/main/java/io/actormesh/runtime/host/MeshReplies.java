@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.instance.ExceptionLog;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.host.refusal.RelayedFailures;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Status;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -51,7 +52,7 @@ public final class MeshReplies {
    * canceled, or completes with null.
    */
   public static <T> void reply(ActorRef<T> replyTo, CompletionStage<? extends T> result) {
-    requireNonNull(replyTo, "replyTo");
+    announce(requireNonNull(replyTo, "replyTo"), result);
     var unused =
         result.whenComplete(
             (value, failure) -> {
@@ -66,7 +67,7 @@ public final class MeshReplies {
   /** Replies like {@link #reply}, and wraps the result in {@code StatusReply.success}. */
   public static <T> void replyWithStatus(
       ActorRef<StatusReply<T>> replyTo, CompletionStage<? extends T> result) {
-    requireNonNull(replyTo, "replyTo");
+    announce(requireNonNull(replyTo, "replyTo"), result);
     var unused =
         result.whenComplete(
             (value, failure) -> {
@@ -93,6 +94,14 @@ public final class MeshReplies {
               + " (expected: the replyTo of a call or an ask). To notify an actor, use"
               + " replyWithStatus or a message of its protocol",
           cause);
+    }
+  }
+
+  private static void announce(ActorRef<?> replyTo, CompletionStage<?> result) {
+    if (Adapter.toClassic(replyTo) instanceof ReplyRef local
+        && result instanceof CompletableFuture<?> future) {
+      // A minimal stage is a CompletableFuture too, but only its copy supports isDone().
+      local.call().setPendingReply(future.toCompletableFuture());
     }
   }
 

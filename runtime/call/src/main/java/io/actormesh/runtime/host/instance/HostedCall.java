@@ -18,6 +18,7 @@ import io.actormesh.throttle.Limiter;
 import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.Future;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   private @Nullable ReplyRef replyRef;
   private volatile @Nullable HostedStream requestStream;
   private volatile @Nullable HostedStream replyStream;
+  private volatile @Nullable Future<?> pendingReply;
   private volatile boolean replySent;
   private @Nullable MeshSpan span;
 
@@ -142,6 +144,20 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
   @Override
   public boolean isAwaited() {
     return state == CallState.STARTED && !oneWay() && !isExpired(instance.nowNanos());
+  }
+
+  @Override
+  public boolean isAnswered() {
+    Future<?> reply = pendingReply;
+    return state == CallState.COMPLETED || (reply != null && reply.isDone());
+  }
+
+  /**
+   * Records the future that will answer this call. Its other callbacks can run before the one that
+   * sends the reply, and must not inherit the deadline either.
+   */
+  public void setPendingReply(Future<?> reply) {
+    pendingReply = reply;
   }
 
   /** Returns the start time, which is valid only after the call has started. */
