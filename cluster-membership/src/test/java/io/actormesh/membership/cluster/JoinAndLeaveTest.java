@@ -65,7 +65,8 @@ class JoinAndLeaveTest {
     late.kill();
     await().atMost(TIMEOUT).until(() -> selectable(first.registry().snapshot(), "late").isEmpty());
     await().atMost(TIMEOUT).until(() -> first.view().member(late.id()).isEmpty());
-    assertThat(observers).isNotEmpty().isSubsetOf(first.self(), witness.id());
+    // The majority can remove the node before Pekko's failure detector has any observation.
+    assertThat(observers).isSubsetOf(first.self(), witness.id());
     assertThat(first.registry().snapshot().entry(late.id())).isEmpty();
     for (TestNode survivor : List.of(nodes.get(0), witness)) {
       await()
