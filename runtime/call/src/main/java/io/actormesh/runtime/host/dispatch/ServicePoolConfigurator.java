@@ -6,7 +6,6 @@ import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
 import org.apache.pekko.dispatch.MonitorableThreadFactory;
-import org.apache.pekko.dispatch.ThreadPoolConfig;
 
 /**
  * Creates a {@link ServicePool} as the executor of a Pekko dispatcher, with the size that the
@@ -19,11 +18,10 @@ public final class ServicePoolConfigurator extends ExecutorServiceConfigurator {
   public ServicePoolConfigurator(Config dispatcher, DispatcherPrerequisites prerequisites) {
     super(dispatcher, prerequisites);
     Config size = dispatcher.getConfig("fork-join-executor");
+    int cores = Runtime.getRuntime().availableProcessors();
+    int scaled = (int) Math.ceil(cores * size.getDouble("parallelism-factor"));
     parallelism =
-        ThreadPoolConfig.scaledPoolSize(
-            size.getInt("parallelism-min"),
-            size.getDouble("parallelism-factor"),
-            size.getInt("parallelism-max"));
+        Math.min(Math.max(scaled, size.getInt("parallelism-min")), size.getInt("parallelism-max"));
   }
 
   @Override
