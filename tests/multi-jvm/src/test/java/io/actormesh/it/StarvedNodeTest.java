@@ -94,7 +94,12 @@ class StarvedNodeTest {
     }
     System.out.println("RESULT " + time + ", loops " + blockEventLoops + ": " + outcomes);
     // Only calls that completed while the node was still starved have an outcome.
-    assertThat(outcomes).isNotEmpty().doesNotContain("busy");
+    if (blockEventLoops) {
+      assertThat(outcomes).isNotEmpty().doesNotContain("busy");
+    } else {
+      // The service pool replaces its blocked threads, so the service keeps serving.
+      assertThat(outcomes).contains("busy");
+    }
     assertThat(warnings)
         .anyMatch(warning -> warning.startsWith("The service thread pool is starved"))
         .anyMatch(warning -> warning.startsWith("The callback thread pool is starved"))
