@@ -75,6 +75,11 @@ public final class BufferBudget {
     return used.get() > limit / 2;
   }
 
+  /** Returns whether evicted accounts still hold so much memory that buffers should not grow. */
+  public boolean awaitsEvictions() {
+    return pendingReleaseBytes.get() > limit / 8;
+  }
+
   public MemoryUsage usage() {
     return new MemoryUsage(name, limit, used.get(), peak.get(), evictions.sum());
   }

@@ -87,6 +87,11 @@ public final class ClientConnections {
     return capacity.max();
   }
 
+  /** Returns the memory budget for the buffers of all connections. */
+  public BufferBudget buffers() {
+    return buffers;
+  }
+
   private void onEviction() {
     observer.onConnectionAborted("memory");
     if (evictionLog.isDue(ticker.nowNanos())) {

@@ -41,6 +41,7 @@ public final class HttpServer {
       HttpServerContext context,
       ConnectionAdmission admission) {
     OpenConnections connections = new OpenConnections();
+    PacedReads reads = new PacedReads(context.clients().buffers());
     CompletableFuture<HttpServer> bound = new CompletableFuture<>();
     ChannelFuture binding =
         new ServerBootstrap()
@@ -62,6 +63,7 @@ public final class HttpServer {
                   @Override
                   protected void initChannel(SocketChannel channel) {
                     loops.add(channel);
+                    var unused = channel.config().setRecvByteBufAllocator(reads);
                     accept(channel, context, connections, admission);
                   }
                 })
