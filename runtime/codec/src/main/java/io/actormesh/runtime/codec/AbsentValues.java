@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Default values for fields that are absent on the wire. Empty optionals, empty collections and
- * most nulls are not sent. A missing field, including a field that an older node does not have, is
- * read as empty, null or zero.
+ * most nulls are not sent. {@link RecordFields} decides whether an initial value applies instead.
  */
 final class AbsentValues {
   private static final Map<Class<?>, Object> ZEROS =
@@ -71,6 +70,11 @@ final class AbsentValues {
       return newCollection(items.rawType() == Set.class);
     }
     return shape instanceof Shape.Entries ? new LinkedHashMap<>() : ZEROS.get(shape.rawType());
+  }
+
+  /** Returns whether a decoded component has the value of a missing one. */
+  static boolean isDefault(Shape shape, @Nullable Object value) {
+    return value == null || CompositeShape.isMissing(value) || value.equals(defaultValue(shape));
   }
 
   /**

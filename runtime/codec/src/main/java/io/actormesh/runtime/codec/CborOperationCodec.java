@@ -48,7 +48,7 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
   @Override
   public C decodeRequest(
       ByteBuf payload, @Nullable ActorRef<?> replyTo, @Nullable Source<?, NotUsed> argument) {
-    @Nullable Object[] fields = decode(payload, this::readFields);
+    @Nullable Object[] fields = decode(payload, message::readFields);
     return MessageFactory.message(operation, fields, replyTo, argument);
   }
 
@@ -71,12 +71,6 @@ final class CborOperationCodec<C> implements OperationCodec<C> {
       JacksonValues values, Optional<Shape> element, String unsupportedReason) {
     return new Elements(
         element.map(values::of).orElseGet(() -> new Unsupported(unsupportedReason)));
-  }
-
-  private @Nullable Object[] readFields(JsonParser in) throws IOException {
-    @Nullable Object[] fields = message.newFieldArray();
-    message.readFields(in, fields);
-    return message.applyDefaults(fields);
   }
 
   private static ByteBuf encode(

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The built-in codecs. Both codecs omit the reply ref, limit the size of their input and
- * instantiate only the classes of the contract. They tolerate added and removed fields: a missing
- * field is read as null, zero or empty, and an unknown field is skipped.
+ * instantiate only the classes of the contract. They tolerate added, removed and renamed fields, as
+ * {@link RecordFields} describes.
  */
 public final class Codecs {
   private static final PayloadCodec CBOR = new CborCodec(ReferenceText.UNSUPPORTED);

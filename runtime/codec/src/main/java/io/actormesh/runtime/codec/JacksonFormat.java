@@ -11,8 +11,9 @@ enum JacksonFormat {
    */
   WIRE,
   /**
-   * The same encoding as {@link #WIRE}, for data in the database. The former names of renamed
-   * fields, records and enum constants are accepted.
+   * The encoding of {@link #WIRE}, for data in the database. No schema accompanies such data, so it
+   * has the {@linkplain StoredValue tags} and {@linkplain FieldNote notes} that reveal a changed
+   * type.
    */
   STORED,
   /**

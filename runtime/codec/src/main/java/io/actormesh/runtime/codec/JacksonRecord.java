@@ -1,14 +1,15 @@
 package io.actormesh.runtime.codec;
 
+import static io.actormesh.runtime.codec.RecordFields.UNREAD;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
-import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.WireNames;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes records as CBOR maps. */
 final class JacksonRecord extends JacksonValue {
-  /**
-   * The marker for a field that has not been read. Null cannot be the marker because it is a valid
-   * field value.
-   */
-  static final Object UNREAD = new Object();
-
   /** The prefix of the field that marks a component as null. */
   private static final String NULL_MARKER = "!";
 
-  private final CompositeShape shape;
+  private static final SerializedString NOTE = new SerializedString(FieldNote.NAME);
 
+  private final CompositeShape shape;
+  private final boolean stored;
+  private final RecordFields fields;
   private final Component[] components;
   private final SerializedString[] names;
   private final Map<String, Integer> positions = new HashMap<>();
@@ -34,17 +32,13 @@ final class JacksonRecord extends JacksonValue {
 
   JacksonRecord(CompositeShape shape, JacksonFormat format) {
     this.shape = shape;
-
+    this.stored = format == JacksonFormat.STORED;
+    this.fields = new RecordFields(shape, stored);
     this.components = shape.components().toArray(Component[]::new);
     this.names = new SerializedString[components.length];
     for (int i = 0; i < components.length; i++) {
       names[i] = new SerializedString(components[i].name());
       positions.put(components[i].name(), i);
-      if (format == JacksonFormat.STORED) {
-        for (String former : FormerNames.ofComponent(shape, i)) {
-          positions.putIfAbsent(former, i);
-        }
-      }
     }
   }
 
@@ -56,12 +50,27 @@ final class JacksonRecord extends JacksonValue {
     values = componentValues.toArray(JacksonValue[]::new);
   }
 
+  /** Returns whether an encoded field is the null marker of a component. */
+  static boolean isNullMarker(String name) {
+    return name.startsWith(NULL_MARKER);
+  }
+
+  /** Returns the tag of the component that an encoded field holds or marks as null. */
+  static int tagOf(String name) {
+    return WireNames.tag(isNullMarker(name) ? name.substring(NULL_MARKER.length()) : name);
+  }
+
   @Override
   void write(JsonGenerator out, Object record) throws IOException {
     out.writeStartObject();
+    @Nullable Object[] all = fields.hasNote() ? fields.valuesOf(record) : null;
+    if (all != null) {
+      out.writeFieldName(NOTE);
+      out.writeBinary(fields.note(all));
+    }
     for (int i = 0; i < components.length; i++) {
       try {
-        writeComponent(out, i, shape.value(record, i));
+        writeComponent(out, i, all == null ? shape.value(record, i) : all[i]);
       } catch (IOException | RuntimeException thrown) {
         throw SecretFields.inComponent(FieldProblem.whileWriting(thrown), shape, i);
       }
@@ -80,74 +89,80 @@ final class JacksonRecord extends JacksonValue {
 
   @Override
   Object read(JsonParser in) throws IOException {
-    @Nullable Object[] fields = newFieldArray();
-    readFields(in, fields);
-    return create(applyDefaults(fields));
+    return create(readFields(in));
   }
 
-  /** Returns a new array for the field values, with every entry set to {@link #UNREAD}. */
-  @Nullable Object[] newFieldArray() {
-    @Nullable Object[] fields = new @Nullable Object[components.length];
-    Arrays.fill(fields, UNREAD);
-    return fields;
+  /** Reads a record with one component from the bare value of that component. */
+  Object readWrapped(JsonParser in) throws IOException {
+    return create(new Object[] {values[0].read(in)});
   }
 
-  /**
-   * Reads the fields of an object into the array. Entries for absent fields remain {@link #UNREAD}.
-   */
-  void readFields(JsonParser in, @Nullable Object[] fields) throws IOException {
+  /** Reads the values of all components, and applies the defaults of missing ones. */
+  @Nullable Object[] readFields(JsonParser in) throws IOException {
     expect(in, JsonToken.START_OBJECT, "an object");
+    @Nullable Object[] read = fields.unread();
+    FieldNote note = FieldNote.ABSENT;
+    String unknown = null;
     int next = 0;
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       int position = position(name, next);
-      if (position < 0) {
-        readUnknown(in, name, fields);
-      } else {
-        readField(in, fields, position);
+      if (position >= 0) {
+        readField(in, read, position);
         next = position + 1;
+      } else if (name.equals(FieldNote.NAME)) {
+        note = readNote(in);
+      } else if (!readOther(in, name, note, read)) {
+        unknown = name;
       }
     }
     expect(in, JsonToken.END_OBJECT, "a field name");
+    fields.complete(
+        read,
+        note,
+        unknown == null ? null : "the field " + FieldProblem.quote(unknown),
+        stored ? Drift.of(in) : null);
+    return read;
   }
 
-  private void readUnknown(JsonParser in, String name, @Nullable Object[] fields)
+  /** Reads the value of the field that holds a note. */
+  static FieldNote readNote(JsonParser in) throws IOException {
+    boolean isBytes = in.nextToken() == JsonToken.VALUE_EMBEDDED_OBJECT;
+    in.skipChildren();
+    return isBytes ? FieldNote.parse(in.getBinaryValue()) : FieldNote.ABSENT;
+  }
+
+  /** Reads an alias or a null marker, or skips the field. Returns false if the field is unknown. */
+  private boolean readOther(JsonParser in, String name, FieldNote note, @Nullable Object[] read)
       throws IOException {
+    int tag = tagOf(name);
+    int position = fields.position(tag, note);
+    boolean unread = position >= 0 && read[position] == UNREAD;
+    if (unread && !isNullMarker(name)) {
+      readField(in, read, position);
+      return true;
+    }
     boolean wasContainer = in.nextToken() == JsonToken.VALUE_TRUE;
     in.skipChildren();
-    int marked = name.startsWith(NULL_MARKER) ? position(name.substring(1)) : -1;
-    if (marked >= 0 && AbsentValues.acceptsNull(shape, marked, wasContainer)) {
-      fields[marked] = null;
+    if (unread && AbsentValues.acceptsNull(shape, position, wasContainer)) {
+      read[position] = null;
     }
-  }
-
-  /** Replaces each unread field with its default value. */
-  @Nullable Object[] applyDefaults(@Nullable Object[] fields) {
-    for (int i = 0; i < fields.length; i++) {
-      if (fields[i] == UNREAD) {
-
-        fields[i] = shape.missing(AbsentValues.missingValue(shape, i, false));
-      }
-    }
-    return fields;
-  }
-
-  /** Returns the index of the named component, or -1 if there is no such component. */
-  int position(String name) {
-    return positions.getOrDefault(name, -1);
+    return position >= 0 || !fields.isUnknown(tag, note);
   }
 
   private int position(String name, int next) {
     // Fast path: fields almost always arrive in declaration order.
-    return next < components.length && components[next].name().equals(name) ? next : position(name);
+    return next < components.length && components[next].name().equals(name)
+        ? next
+        : positions.getOrDefault(name, -1);
   }
 
-  private void readField(JsonParser in, @Nullable Object[] fields, int i) {
+  private void readField(JsonParser in, @Nullable Object[] read, int i) {
     try {
-      if (fields[i] != UNREAD) {
+      if (read[i] != UNREAD && !fields.hasAlias(i)) {
         throw FieldProblem.unreadable("duplicate field");
       }
       boolean isNull = in.nextToken() == JsonToken.VALUE_NULL;
-      fields[i] =
+      read[i] =
           isNull && !values[i].acceptsNull()
               ? AbsentValues.defaultValue(components[i].shape())
               : values[i].read(in);
@@ -156,11 +171,11 @@ final class JacksonRecord extends JacksonValue {
     }
   }
 
-  private Object create(@Nullable Object[] fields) {
+  private Object create(@Nullable Object[] read) {
     try {
-      return shape.restore(fields);
+      return shape.restore(read);
     } catch (RuntimeException e) {
-      throw SecretFields.rejectedBy(shape, e);
+      throw SecretFields.rejectedBy(shape, e, read);
     }
   }
 }

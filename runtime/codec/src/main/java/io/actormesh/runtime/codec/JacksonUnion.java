@@ -35,7 +35,7 @@ final class JacksonUnion extends JacksonValue {
     for (int i = 0; i < members.size(); i++) {
       UnionShape.Member member = shape.members().get(i);
       byName.put(member.name(), members.get(i));
-      if (format == JacksonFormat.STORED) {
+      if (format != JacksonFormat.JSON) {
         for (String former : FormerNames.ofType(member.shape().rawType())) {
           byName.putIfAbsent(former, members.get(i));
         }

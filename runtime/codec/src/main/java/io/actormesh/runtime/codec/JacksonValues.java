@@ -26,6 +26,13 @@ final class JacksonValues {
   }
 
   JacksonValue of(Shape shape) {
+    JacksonValue value = create(shape);
+    return format == JacksonFormat.STORED && !(shape instanceof Shape.Maybe)
+        ? new StoredValue(shape, value)
+        : value;
+  }
+
+  private JacksonValue create(Shape shape) {
     if (shape instanceof Shape.Scalar scalar) {
       return JacksonScalars.of(scalar, format);
     }
@@ -70,7 +77,9 @@ final class JacksonValues {
     }
     JacksonUnion value = new JacksonUnion(shape);
     cache.put(shape, value);
-    value.init(shape.members().stream().map(member -> of(member.shape())).toList(), format);
+    value.init(
+        shape.members().stream().<JacksonValue>map(member -> record(member.shape())).toList(),
+        format);
     return value;
   }
 }

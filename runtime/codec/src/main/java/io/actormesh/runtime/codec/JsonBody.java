@@ -45,7 +45,7 @@ final class JsonBody {
   void checkPresent(@Nullable Object[] fields, JsonBinding binding) {
     if (binding.body().isPresent()) {
       int position = names.indexOf(binding.body().get());
-      if (fields[position] == JacksonRecord.UNREAD
+      if (fields[position] == RecordFields.UNREAD
           && (components.get(position).required()
               || message.mapping().components().get(position).required())) {
         throw FieldProblem.unreadable("the request body is missing");

@@ -69,7 +69,7 @@ final class JsonObject extends JacksonValue {
   /** Returns a new array for the component values, in which all entries are unread. */
   @Nullable Object[] newFieldArray() {
     @Nullable Object[] fields = new @Nullable Object[components.length];
-    Arrays.fill(fields, JacksonRecord.UNREAD);
+    Arrays.fill(fields, RecordFields.UNREAD);
     return fields;
   }
 
@@ -113,7 +113,7 @@ final class JsonObject extends JacksonValue {
 
   private void readField(JsonParser in, @Nullable Object[] fields, int i, String name) {
     try {
-      if (fields[i] != JacksonRecord.UNREAD) {
+      if (fields[i] != RecordFields.UNREAD) {
         throw FieldProblem.unreadable("duplicate field");
       }
       boolean isNull = in.nextToken() == JsonToken.VALUE_NULL;
@@ -135,7 +135,7 @@ final class JsonObject extends JacksonValue {
   /** Replaces each unread entry with its default value. Fails if a required field is missing. */
   void applyDefaults(@Nullable Object[] fields) {
     for (int i = 0; i < fields.length; i++) {
-      if (fields[i] == JacksonRecord.UNREAD) {
+      if (fields[i] == RecordFields.UNREAD) {
         if (components[i].required()) {
           throw FieldProblem.unreadable("missing").inField(components[i].name());
         }

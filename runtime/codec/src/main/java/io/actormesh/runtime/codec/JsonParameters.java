@@ -34,7 +34,7 @@ final class JsonParameters {
         (name, values) -> {
           int position = position(name);
           try {
-            if (fields[position] != JacksonRecord.UNREAD) {
+            if (fields[position] != RecordFields.UNREAD) {
               throw FieldProblem.unreadable("specified both in the body and as a parameter");
             }
             MapKeyText parser =
@@ -62,7 +62,7 @@ final class JsonParameters {
     for (int i = 0; i < fields.length; i++) {
       String name = components.get(i).name();
       String header = binding.headers().get(name);
-      if (header != null && fields[i] != JacksonRecord.UNREAD) {
+      if (header != null && fields[i] != RecordFields.UNREAD) {
         throw FieldProblem.unreadable("not allowed in the body; send it in the " + header)
             .inField(jsonFields.get(i).name());
       }

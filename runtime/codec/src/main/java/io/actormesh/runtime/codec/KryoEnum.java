@@ -13,7 +13,7 @@ final class KryoEnum extends KryoValue {
   KryoEnum(Shape.Constants shape) {
     super(KryoFieldFormat.COUNTED);
     this.type = shape.rawType();
-    this.names = MapKeyText.of(shape);
+    this.names = MapKeyText.of(shape, JacksonFormat.WIRE);
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.actormesh.runtime.codec;
 
+import static io.actormesh.runtime.codec.RecordFields.UNREAD;
+
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.WireNames;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 class KryoRecord extends KryoValue {
   private static final int LENGTH_BYTES = 4;
 
-  /** The value of a component that is marked as null, until all fields have been read. */
-  private static final Object NULL = new Object();
+  private static final int NOTE_HEADER =
+      WireNames.tag(FieldNote.NAME) | KryoFieldFormat.COUNTED.bits();
 
   private final CompositeShape shape;
+  private final RecordFields evolution;
   private final Component[] components;
   private KryoValue[] values = {};
   private boolean[] optional = {};
@@ -28,6 +32,7 @@ class KryoRecord extends KryoValue {
   KryoRecord(CompositeShape shape) {
     super(KryoFieldFormat.CHUNK);
     this.shape = shape;
+    this.evolution = new RecordFields(shape, false);
     this.components = shape.components().toArray(Component[]::new);
   }
 
@@ -53,9 +58,17 @@ class KryoRecord extends KryoValue {
     int countOffset = out.position();
     int count = 0;
     out.writeByte(0);
+    @Nullable Object[] all = evolution.hasNote() ? evolution.valuesOf(record) : null;
+    if (all != null) {
+      byte[] note = evolution.note(all);
+      out.writeInt(NOTE_HEADER);
+      out.writeVarInt(note.length, true);
+      out.writeBytes(note);
+      count++;
+    }
     for (int i = 0; i < components.length; i++) {
       try {
-        @Nullable Object value = shape.value(record, i);
+        @Nullable Object value = all == null ? shape.value(record, i) : all[i];
         if (value != null && AbsentValues.isSent(shape, value)) {
           writeField(kryo, out, i, optional[i] ? ((Optional<?>) value).orElseThrow() : value);
           count++;
@@ -68,7 +81,7 @@ class KryoRecord extends KryoValue {
         throw SecretFields.inComponent(KryoCalls.whileWriting(thrown), shape, i);
       }
     }
-    // The count fits in one byte because a record has at most 255 components. The buffer is fetched
+    // The count fits in one byte because a record has at most 254 components. The buffer is fetched
     // again because it may have been reallocated.
     out.getBuffer()[countOffset] = (byte) count;
   }
@@ -110,31 +123,29 @@ class KryoRecord extends KryoValue {
     try {
       return shape.restore(fields);
     } catch (RuntimeException rejected) {
-      throw SecretFields.rejectedBy(shape, rejected);
+      throw SecretFields.rejectedBy(shape, rejected, fields);
     }
   }
 
-  /** Reads the values of all components. Absent components default to null, zero or empty. */
+  /** Reads the values of all components, and applies the defaults of missing ones. */
   @Nullable Object[] readFields(Kryo kryo, Input in) {
-    @Nullable Object[] fields = new @Nullable Object[components.length];
+    @Nullable Object[] fields = evolution.unread();
+    FieldNote note = FieldNote.ABSENT;
+    boolean unknown = false;
     int next = 0;
     for (int remaining = in.readByte() & 0xff; remaining > 0; remaining--) {
       int header = in.readInt();
-      int position = position(header & ~KryoFieldFormat.MASK, next);
-      if (position < 0) {
-        readUnknown(in, header, fields);
-      } else {
+      int position = header == NOTE_HEADER ? -1 : position(header & ~KryoFieldFormat.MASK, next);
+      if (position >= 0) {
         readField(kryo, in, header, position, fields);
         next = position + 1;
+      } else if (header == NOTE_HEADER) {
+        note = FieldNote.parse(in.readBytes(KryoBounds.readCount(in, 1)));
+      } else {
+        unknown |= !readOther(kryo, in, header, note, fields);
       }
     }
-    for (int i = 0; i < fields.length; i++) {
-      if (fields[i] == null) {
-        fields[i] = shape.missing(AbsentValues.missingValue(shape, i, false));
-      } else if (fields[i] == NULL) {
-        fields[i] = null;
-      }
-    }
+    evolution.complete(fields, note, unknown ? "an unknown field" : null, null);
     return fields;
   }
 
@@ -143,13 +154,26 @@ class KryoRecord extends KryoValue {
     return tag ^ ~KryoFieldFormat.MASK;
   }
 
-  private void readUnknown(Input in, int header, @Nullable Object[] fields) {
-    int marked = position(nullMarker(header), 0);
-    if (marked < 0) {
-      KryoFieldFormat.of(header).skip(in);
-    } else if (AbsentValues.acceptsNull(shape, marked, in.readVarInt(true) == 1)) {
-      fields[marked] = NULL;
+  /** Reads an alias or a null marker, or skips the field. Returns false if the field is unknown. */
+  private boolean readOther(
+      Kryo kryo, Input in, int header, FieldNote note, @Nullable Object[] fields) {
+    int marked = evolution.position(nullMarker(header), note);
+    if (marked >= 0) {
+      boolean wasContainer = in.readVarInt(true) == 1;
+      if (fields[marked] == UNREAD && AbsentValues.acceptsNull(shape, marked, wasContainer)) {
+        fields[marked] = null;
+      }
+      return true;
     }
+    int tag = header & ~KryoFieldFormat.MASK;
+    int position = evolution.position(tag, note);
+    if (position >= 0 && fields[position] == UNREAD) {
+      int renamed = components[position].tag() | (header & KryoFieldFormat.MASK);
+      readField(kryo, in, renamed, position, fields);
+    } else {
+      KryoFieldFormat.of(header).skip(in);
+    }
+    return !evolution.isUnknown(tag, note);
   }
 
   private int position(int tag, int next) {
@@ -167,11 +191,13 @@ class KryoRecord extends KryoValue {
 
   private void readField(Kryo kryo, Input in, int header, int i, @Nullable Object[] fields) {
     try {
-      if (fields[i] != null) {
+      if (fields[i] != UNREAD && !evolution.hasAlias(i)) {
         throw FieldProblem.unreadable("duplicate field");
       }
       if (header != headers[i]) {
-        fields[i] = readNull(in, header, i);
+        Object explicitNull = readNull(in, header, i);
+        fields[i] =
+            explicitNull == null ? AbsentValues.defaultValue(components[i].shape()) : explicitNull;
         return;
       }
       Object value =

@@ -3,7 +3,9 @@ package io.actormesh.runtime.codec;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.UnionShape;
+import io.actormesh.runtime.contract.WireNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,9 @@ final class KryoUnion extends KryoValue {
     for (int i = 0; i < members.size(); i++) {
       UnionShape.Member member = shape.members().get(i);
       byId.put(member.id(), members.get(i));
+      for (String former : FormerNames.ofType(member.shape().rawType())) {
+        byId.putIfAbsent(WireNames.tag(former), members.get(i));
+      }
       for (Class<?> type : member.shape().valueClasses()) {
         byClass.put(type, new Numbered(member.id(), members.get(i)));
       }

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.codec;
 
-import io.actormesh.runtime.contract.FormerNames;
+import io.actormesh.runtime.contract.Aliases;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
 import java.util.Locale;
@@ -30,13 +30,10 @@ interface MapKeyText {
         : new Scalar((Shape.Scalar) key);
   }
 
-  /**
-   * Returns a parser that also accepts the former names of enum constants if the format is {@link
-   * JacksonFormat#STORED}.
-   */
+  /** Returns a parser that also accepts the aliases of enum constants in a binary format. */
   static MapKeyText of(Shape key, JacksonFormat format) {
     MapKeyText text = of(key);
-    if (format == JacksonFormat.STORED && text instanceof Constants constants) {
+    if (format != JacksonFormat.JSON && text instanceof Constants constants) {
       constants.addFormerNames();
     }
     return text;
@@ -61,7 +58,7 @@ interface MapKeyText {
 
     private void addFormerNames() {
       for (Enum<?> constant : shape.constants()) {
-        FormerNames.ofConstant(constant).forEach(name -> byName.putIfAbsent(name, constant));
+        Aliases.ofConstant(constant).forEach(name -> byName.putIfAbsent(name, constant));
       }
     }
 

@@ -18,7 +18,7 @@ final class MessageFactory {
     try {
       return operation.restore(fields, replyTo, argument);
     } catch (RuntimeException rejected) {
-      throw SecretFields.rejectedBy(operation.message(), rejected).toCodecException();
+      throw SecretFields.rejectedBy(operation.message(), rejected, fields).toCodecException();
     }
   }
 }

@@ -1,7 +1,11 @@
 package io.actormesh.runtime.codec;
 
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Encodes values of one shape for persistent storage, so that later releases can read them. Uses
@@ -11,6 +15,7 @@ public final class StoredCodec {
 
   private final Shape shape;
   private final ValueCodec codec;
+  private final Map<CompositeShape, RecordFields> rules = new ConcurrentHashMap<>();
 
   /** Creates a codec for values of the given shape. */
   public StoredCodec(Shape shape) {
@@ -34,6 +39,30 @@ public final class StoredCodec {
    */
   public Object decode(byte[] bytes) {
     return codec.decode(bytes);
+  }
+
+  /** Decodes a stored value, and records how its writer's types differ from the current ones. */
+  public Object decode(byte[] bytes, Drift drift) {
+    return codec.decode(bytes, drift);
+  }
+
+  /**
+   * Adds the unknown fields of a stored value to the encoded value that replaces it.
+   *
+   * @param earlierCodec the codec of the stored value, because a state can change its type
+   */
+  public UnknownFields.Result keepUnknownFields(
+      StoredCodec earlierCodec, byte[] earlier, byte[] later) {
+    try {
+      return UnknownFields.copy(
+          earlierCodec.shape,
+          earlier,
+          shape,
+          later,
+          part -> rules.computeIfAbsent(part, unused -> new RecordFields(part, true)));
+    } catch (IOException malformed) {
+      throw FieldProblem.whileReading(malformed).toCodecException();
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import io.actormesh.runtime.contract.Shape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes single values of one shape in the CBOR format of the links. This class is thread-safe.
@@ -45,7 +46,12 @@ public final class ValueCodec {
    * @throws CodecException if the bytes are not a valid value; the message names the field
    */
   public Object decode(byte[] bytes) {
+    return decode(bytes, null);
+  }
+
+  Object decode(byte[] bytes, @Nullable Drift drift) {
     try (CBORParser in = CborCodec.FACTORY.createParser(bytes)) {
+      in.assignCurrentValue(drift);
       in.nextToken();
       return value.read(in);
     } catch (IOException | RuntimeException thrown) {

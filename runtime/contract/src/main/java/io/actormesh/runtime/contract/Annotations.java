@@ -45,6 +45,15 @@ final class Annotations {
     return find(annotations, typeName).map(annotation -> read(annotation, attribute));
   }
 
+  /** Returns the texts in the {@code value} attribute of all annotations of the named type. */
+  static Stream<String> texts(List<Annotation> annotations, String typeName) {
+    return annotations.stream()
+        .filter(each -> each.annotationType().getName().equals(typeName))
+        .map(each -> read(each, "value"))
+        .flatMap(
+            value -> value instanceof String[] all ? Stream.of(all) : Stream.of((String) value));
+  }
+
   private static Optional<Annotation> find(List<Annotation> annotations, String typeName) {
     return annotations.stream()
         .filter(each -> each.annotationType().getName().equals(typeName))

@@ -68,17 +68,20 @@ final class ClassInstantiator {
   /** Returns the function that converts the value of a field to the creator's argument. */
   private static UnaryOperator<@Nullable Object> adapter(Class<?> parameter, ClassField field) {
     Class<?> declared = field.field().getType();
+    UnaryOperator<@Nullable Object> convert;
     if (declared == Optional.class && !parameter.isAssignableFrom(declared)) {
-      return value -> value == null ? null : ((Optional<?>) value).orElse(null);
-    }
-    if (parameter == Optional.class && !declared.isAssignableFrom(parameter)) {
-      return Optional::ofNullable;
+      convert = value -> value == null ? null : ((Optional<?>) value).orElse(null);
+    } else if (parameter == Optional.class && !declared.isAssignableFrom(parameter)) {
+      convert = Optional::ofNullable;
+    } else {
+      convert = value -> value;
     }
     Method initial = field.lombokDefault().orElse(null);
-    return value ->
-        initial != null && value == CompositeShape.INITIAL_VALUE
-            ? Invoker.call(initial, null)
-            : value;
+    return initial == null
+        ? convert
+        : value ->
+            convert.apply(
+                value == CompositeShape.INITIAL_VALUE ? Invoker.call(initial, null) : value);
   }
 
   private static MethodHandle handleOf(Executable executable) throws ReflectiveOperationException {

@@ -182,7 +182,7 @@ final class ClassLayout implements TypeLayout {
   public Optional<MethodHandle> restorer(MethodHandle create) throws ReflectiveOperationException {
     return type.isRecord() || fields.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ClassRestorer(type, create, fields, properties()).asHandle());
+        : Optional.of(new ClassRestorer(type, create, creator, fields, properties()).asHandle());
   }
 
   @Override

@@ -9,13 +9,14 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,14 @@ final class ClassRestorer {
   private final Field[] fields;
   private final Class<?>[] types;
   private final @Nullable Constructor<?> withoutArguments;
+  private final InitialValues initialValues;
 
   ClassRestorer(
-      Class<?> type, MethodHandle creator, List<ClassField> declared, List<Property> properties) {
+      Class<?> type,
+      MethodHandle creator,
+      Optional<Creator> found,
+      List<ClassField> declared,
+      List<Property> properties) {
     this.types =
         properties.stream().map(each -> TypeResolver.rawOf(each.type())).toArray(Class<?>[]::new);
     this.creator = creator.asSpreader(Object[].class, declared.size());
@@ -42,6 +48,7 @@ final class ClassRestorer {
             .filter(each -> each.getParameterCount() == 0 && each.trySetAccessible())
             .findAny()
             .orElse(null);
+    this.initialValues = new InitialValues(fields, properties, found, withoutArguments);
   }
 
   /** Returns a handle of the same type as the creator. */
@@ -58,15 +65,16 @@ final class ClassRestorer {
       boolean plain = Containers.kindOf(types[i]).isPresent();
       arguments[i] =
           values[i] instanceof Missing missing
-              ? missing.value()
+              ? initialValues.argument(i, missing)
               : plain ? copyOf(values[i]) : values[i];
     }
     Object instance = create(values, arguments);
     for (int i = 0; i < values.length; i++) {
       Object value = values[i];
       boolean isContainer = value instanceof Collection<?> || value instanceof Map<?, ?>;
-      if (!(value instanceof Missing)
-          && !(isContainer && hasContent(fields[i].get(instance), requireNonNull(value)))) {
+      if (value instanceof Missing missing) {
+        initialValues.complete(instance, i, missing);
+      } else if (!(isContainer && hasContent(fields[i].get(instance), requireNonNull(value)))) {
         fields[i].set(instance, value);
       }
     }
@@ -83,7 +91,8 @@ final class ClassRestorer {
     } catch (RuntimeException rejected) {
       boolean lacksRequiredField =
           rejected instanceof NullPointerException
-              && Arrays.asList(values).contains(new Missing(null));
+              && IntStream.range(0, values.length)
+                  .anyMatch(i -> values[i] instanceof Missing && arguments[i] == null);
       if (withoutArguments == null || lacksRequiredField) {
         throw rejected;
       }

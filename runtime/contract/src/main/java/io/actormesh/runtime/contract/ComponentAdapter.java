@@ -71,7 +71,7 @@ record ComponentAdapter(Shape form, UnaryOperator<Object> to, UnaryOperator<Obje
   /** Converts an argument of {@link CompositeShape#create} or {@link CompositeShape#restore}. */
   @Nullable Object argument(@Nullable Object value) {
     if (value instanceof CompositeShape.Missing missing) {
-      return new CompositeShape.Missing(argument(missing.value()));
+      return new CompositeShape.Missing(argument(missing.value()), missing.unknownToWriter());
     }
     return value == CompositeShape.INITIAL_VALUE ? value : apply(from, value);
   }

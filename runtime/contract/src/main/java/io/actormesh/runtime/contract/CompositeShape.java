@@ -27,8 +27,13 @@ public final class CompositeShape implements Shape {
    */
   public static final Object INITIAL_VALUE = new Object();
 
-  /** The default of a component that the sender or the stored value lacks. */
-  record Missing(@Nullable Object value) {}
+  /**
+   * The default of a component for which the input has no value.
+   *
+   * @param unknownToWriter whether the writer's version of the type lacks the component, so that
+   *     the field's initial value takes precedence
+   */
+  record Missing(@Nullable Object value, boolean unknownToWriter) {}
 
   private final Class<?> rawType;
   private final boolean plainClass;
@@ -200,7 +205,23 @@ public final class CompositeShape implements Shape {
 
   /** Marks a default for {@link #restore}, which the constructor may replace with its own. */
   public @Nullable Object missing(@Nullable Object defaultValue) {
-    return isPlainClass() ? new Missing(defaultValue) : defaultValue;
+    return isPlainClass() ? new Missing(defaultValue, false) : defaultValue;
+  }
+
+  /**
+   * Returns the argument of {@link #restore} for a component that the writer's version of the type
+   * lacks. It selects the field's initial value, or the default if there is none.
+   */
+  public @Nullable Object initialOr(int component, @Nullable Object defaultValue) {
+    if (isPlainClass()) {
+      return new Missing(defaultValue, true);
+    }
+    return declaration(component).hasDefault() ? INITIAL_VALUE : defaultValue;
+  }
+
+  /** Returns whether an argument of {@link #restore} stands for a value that the input lacks. */
+  public static boolean isMissing(@Nullable Object argument) {
+    return argument instanceof Missing || argument == INITIAL_VALUE;
   }
 
   /** Returns whether the type is neither a record nor an enum. */

@@ -114,6 +114,11 @@ record Creator(
         && PlainClasses.isInner(executable.getDeclaringClass());
   }
 
+  /** Returns whether the application has chosen this creator with {@code JsonCreator}. */
+  boolean isExplicit() {
+    return isAnnotated(executable);
+  }
+
   /** Returns the parameter that sets the field with the given index, or null if there is none. */
   @Nullable Parameter parameterOf(int field) {
     int position = fields.indexOf(field);

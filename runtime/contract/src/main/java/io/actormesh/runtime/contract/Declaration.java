@@ -5,8 +5,8 @@ import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The way in which a component is declared in Java. It determines the component's JSON form and the
- * value of a missing component, and has no effect on the link and storage formats.
+ * The way in which a component is declared in Java. It determines the component's JSON form, its
+ * aliases and the value of a missing component.
  *
  * @param annotations the annotations of the field, its accessors and its constructor parameter
  * @param readable whether code outside the class can read the value

@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Other names under which a type, record component, field or enum constant may have been stored in
- * events, snapshots, durable state and reminders. Values are read under any of these names, and
- * written under the current one.
+ * Other names under which another release of the application may have stored or sent a type, record
+ * component, field or enum constant. Values are read under any of these names, and written under
+ * the current one. A release that still has the former name of a field also reads the renamed
+ * field.
  *
  * <pre>{@code
  * @FormerName("Paid")
@@ -17,8 +18,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>On a type that is listed in {@code storing(...)}, a former name can be prefixed with the
- * service that stored the type, as in {@code "archive/Person"}. The annotation does not affect
- * messages sent between nodes or over HTTP. For gRPC clients, also add {@link ProtoNumber}.
+ * service that stored the type, as in {@code "archive/Person"}. The annotation affects neither JSON
+ * nor the name of an operation. For gRPC clients, also add {@link ProtoNumber}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

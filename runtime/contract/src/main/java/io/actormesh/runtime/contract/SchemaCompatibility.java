@@ -130,7 +130,7 @@ public final class SchemaCompatibility {
         String path = location + (part.getKey().startsWith("[") ? "" : ".") + part.getKey();
         Optional<String> found =
             isRecord
-                ? compare(path, unwrapOptional(part.getValue()), unwrapOptional(counterpart))
+                ? compare(path, fieldType(part.getValue()), fieldType(counterpart))
                 : compare(path, part.getValue(), counterpart);
         if (found.isPresent()) {
           return found;
@@ -140,7 +140,11 @@ public final class SchemaCompatibility {
     return Optional.empty();
   }
 
-  private static SchemaNode unwrapOptional(SchemaNode field) {
-    return field.kind().equals(OPTIONAL) ? field.parts().getOrDefault("[0]", field) : field;
+  private static SchemaNode fieldType(SchemaNode field) {
+    return unwrap(OPTIONAL, unwrap(SchemaText.RENAMED, field));
+  }
+
+  private static SchemaNode unwrap(String kind, SchemaNode type) {
+    return type.kind().equals(kind) ? type.parts().getOrDefault("[0]", type) : type;
   }
 }

@@ -2,7 +2,9 @@ package io.actormesh.runtime.contract;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,17 @@ final class SchemaText {
   private final StringBuilder text = new StringBuilder();
   private final Map<Shape, Integer> numbers = new HashMap<>();
 
-  private SchemaText() {}
+  /**
+   * The type constructor of a field's alias. A node that cannot read a renamed field sees a changed
+   * type, and therefore rejects the call instead of reading zero.
+   */
+  static final String RENAMED = "renamed";
+
+  private final boolean withAliases;
+
+  private SchemaText(boolean withAliases) {
+    this.withAliases = withAliases;
+  }
 
   /**
    * Returns the schema of an operation as a single line of the form {@code name kind
@@ -24,7 +36,7 @@ final class SchemaText {
    * argument is appended as {@code takes stream[type]}.
    */
   static String of(Operation<?> operation) {
-    SchemaText schema = new SchemaText();
+    SchemaText schema = new SchemaText(true);
     schema
         .text
         .append(operation.name())
@@ -44,9 +56,9 @@ final class SchemaText {
     return schema.text.toString();
   }
 
-  /** Returns the schema of a single value. */
+  /** Returns the schema of a single value. It has no aliases, because views store this text. */
   static String of(Shape shape) {
-    SchemaText schema = new SchemaText();
+    SchemaText schema = new SchemaText(false);
     schema.append(shape);
     return schema.text.toString();
   }
@@ -123,19 +135,34 @@ final class SchemaText {
               append(component.shape());
               text.append(',');
             });
+    List<List<String>> aliases = withAliases ? Aliases.ofComponents(composite) : List.of();
+    Map<String, Shape> renamed = new TreeMap<>();
+    for (int i = 0; i < aliases.size(); i++) {
+      Shape shape = composite.components().get(i).shape();
+      aliases.get(i).forEach(alias -> renamed.put(alias, shape));
+    }
+    renamed.forEach(
+        (alias, shape) -> {
+          append(alias + ':' + RENAMED + '[', shape);
+          text.append(',');
+        });
     text.append('}');
   }
 
   private void appendMembers(UnionShape union) {
     text.append('<');
-    union.members().stream()
-        .sorted(Comparator.comparing(UnionShape.Member::name))
-        .forEach(
-            member -> {
-              text.append(member.name()).append('=');
-              append(member.shape());
-              text.append(',');
-            });
+    Map<String, Shape> members = new TreeMap<>();
+    union.members().forEach(member -> members.put(member.name(), member.shape()));
+    for (UnionShape.Member member : withAliases ? union.members() : List.<UnionShape.Member>of()) {
+      FormerNames.ofType(member.shape().rawType())
+          .forEach(former -> members.putIfAbsent(former, member.shape()));
+    }
+    members.forEach(
+        (name, shape) -> {
+          text.append(name).append('=');
+          append(shape);
+          text.append(',');
+        });
     text.append('>');
   }
 }
