@@ -1,22 +1,27 @@
 package io.actormesh.state;
 
-import static scala.jdk.javaapi.FutureConverters.asScala;
 
-import java.util.concurrent.CompletionStage;
+import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.state.StateSerializer.Serialized;
+import io.actormesh.state.JournalRow.Value;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.scaladsl.GetObjectResult;
+import org.apache.pekko.serialization.Serialization;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
 /**
- * A wrapper that adds two safeguards to the JDBC plugin's durable state store. First, a read fails
- * if the state cannot be deserialized; the plugin would return an empty state, which the actor
- * would then overwrite. Second, a circuit breaker fails calls immediately while the database is
- * unavailable, so that they do not wait for a timeout. This class is thread-safe.
+ * A wrapper that adds three safeguards to the JDBC plugin's durable state store. First, a read
+ * fails if the state cannot be deserialized; the plugin would return an empty state, which the
+ * actor would then overwrite. Second, a write keeps the stored fields that only another release
+ * knows. Third, a circuit breaker fails calls immediately while the database is unavailable, so
+ * that they do not wait for a timeout. Each actor has its own instance, which is thread-safe.
  */
 final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
 
@@ -30,42 +35,77 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
   private final DurableStateUpdateStore<Object> jdbc;
   private final DatabaseBreaker breaker;
   private final UnresolvedStates unresolved;
-  private final Function<String, CompletionStage<Throwable>> readFailureLookup;
+  private final Function<String, Future<Optional<Row>>> rows;
+  private final Serialization serialization;
+  private final KeptFields keptFields;
   private final ExecutionContext executor;
+
+  /** The last state that was read or written, or null unless it has unknown fields. */
+  private volatile @Nullable Stored stored;
+
+  /** A durable state in its serialized form. */
+  record Row(long revision, Value state) {}
+
+  private record Stored(String id, Serialized state) {}
 
   CheckedDurableStore(
       DurableStateUpdateStore<Object> jdbc,
       DatabaseBreaker breaker,
       UnresolvedStates unresolved,
-      Function<String, CompletionStage<Throwable>> readFailureLookup,
+      Function<String, Future<Optional<Row>>> rows,
+      Serialization serialization,
+      KeptFields keptFields,
       ExecutionContext executor) {
     this.jdbc = jdbc;
     this.breaker = breaker;
     this.unresolved = unresolved;
-    this.readFailureLookup = readFailureLookup;
+    this.rows = rows;
+    this.serialization = serialization;
+    this.keptFields = keptFields;
     this.executor = executor;
   }
 
   @Override
   public Future<GetObjectResult<Object>> getObject(String id) {
     return breaker
-        .run(() -> unresolved.resolve(id).flatMap(resolved -> jdbc.getObject(id), executor))
-        .flatMap(result -> validate(id, result), executor);
+        .run(() -> unresolved.resolve(id).flatMap(resolved -> rows.apply(id), executor))
+        .map(row -> read(id, row), executor);
   }
 
-  private Future<GetObjectResult<Object>> validate(String id, GetObjectResult<Object> result) {
-    if (result.value().isEmpty() && result.revision() > 0) {
-      return asScala(readFailureLookup.apply(id)).flatMap(Futures::failed, executor);
+  private GetObjectResult<Object> read(String id, Optional<Row> row) {
+    stored = null;
+    if (row.isEmpty()) {
+      return new GetObjectResult<>(Option.empty(), 0);
     }
-    return Futures.successful(
-        result.value().contains(DELETED)
-            ? new GetObjectResult<>(Option.empty(), result.revision())
-            : result);
+    Value value = row.get().state();
+    Drift drift = new Drift();
+    Object state = value.read(serialization, drift);
+    if (drift.hasUnknownFields()) {
+      stored = new Stored(id, new Serialized(value.manifest(), value.bytes()));
+    }
+    return new GetObjectResult<>(
+        DELETED.equals(state) ? Option.empty() : Option.apply(state), row.get().revision());
+  }
+
+  private Object withUnknownFields(String id, Object state) {
+    Stored earlier = stored;
+    if (earlier == null || !earlier.id().equals(id)) {
+      return state;
+    }
+    Optional<Serialized> merged = keptFields.merge(id, earlier.state(), state);
+    stored = merged.map(bytes -> new Stored(id, bytes)).orElse(null);
+    return merged.isPresent() ? merged.get() : state;
   }
 
   @Override
   public Future<Done> upsertObject(String id, long revision, Object state, String tag) {
-    return breaker.run(() -> unresolved.track(id, jdbc.upsertObject(id, revision, state, tag)));
+    Object written;
+    try {
+      written = withUnknownFields(id, state);
+    } catch (RuntimeException notSerializable) {
+      return Futures.failed(notSerializable);
+    }
+    return breaker.run(() -> unresolved.track(id, jdbc.upsertObject(id, revision, written, tag)));
   }
 
   @Override
@@ -76,6 +116,7 @@ final class CheckedDurableStore implements DurableStateUpdateStore<Object> {
   @Override
   @SuppressWarnings("deprecation") // The interface still declares this deprecated method.
   public Future<Done> deleteObject(String id) {
+    stored = null;
     return breaker.run(() -> jdbc.deleteObject(id));
   }
 }

@@ -1,15 +1,14 @@
 package io.actormesh.state;
 
-import java.sql.Connection;
+import io.actormesh.state.CheckedDurableStore.Row;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.dispatch.Dispatchers;
 import org.apache.pekko.persistence.jdbc.state.JdbcDurableStateStoreProvider;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateStore;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
+import scala.concurrent.Future;
 
 /**
  * The persistence plugin that provides a {@link CheckedDurableStore} to Pekko's {@code
@@ -20,7 +19,14 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
   /** The plugin ID, which is the path of the plugin's configuration section. */
   static final String ID = "pekko.persistence.state.actormesh";
 
+  private static final String SELECT =
+      "SELECT {revision}, {stateSerId}, {stateSerManifest}, {statePayload} FROM {durable_state}"
+          + " WHERE {persistenceId} = ?";
+
   private final ExtendedActorSystem system;
+  private final PooledStatements statements;
+  private final LazySql select;
+  private final KeptFields keptFields;
   private final JdbcDurableStateStoreProvider<Object> jdbc;
 
   /** The writes of all actors. Pekko requests a new store for each actor. */
@@ -30,12 +36,17 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
   public DurableStatePlugin(ExtendedActorSystem system) {
     this.system = system;
     this.jdbc = new JdbcDurableStateStoreProvider<>(system);
+    this.statements = new PooledStatements(jdbc.db());
+    SqlTemplate tables =
+        new SqlTemplate(
+            system.settings().config().getConfig("jdbc-durable-state-store.tables"),
+            List.of("durable_state"));
+    this.select = new LazySql(tables, SELECT);
+    this.keptFields = new KeptFields(jdbc.serialization());
     this.unresolved =
         new UnresolvedStates(
-            new PooledStatements(jdbc.db()),
-            new SqlTemplate(
-                system.settings().config().getConfig("jdbc-durable-state-store.tables"),
-                List.of("durable_state")),
+            statements,
+            tables,
             jdbc.profile().getClass().getName().equals(Database.POSTGRESQL.profile()));
   }
 
@@ -46,7 +57,9 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
         (DurableStateUpdateStore<Object>) jdbc.scaladslDurableStateStore(),
         new DatabaseBreaker(system.scheduler()),
         unresolved,
-        this::findReadFailure,
+        this::findRow,
+        jdbc.serialization(),
+        keptFields,
         system.dispatcher());
   }
 
@@ -56,27 +69,14 @@ public final class DurableStatePlugin implements DurableStateStoreProvider {
     return jdbc.javadslDurableStateStore();
   }
 
-  private CompletionStage<Throwable> findReadFailure(String persistenceId) {
-    return CompletableFuture.supplyAsync(
-        () -> reproduceReadFailure(persistenceId),
-        system.dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
-  }
-
-  /**
-   * Reads the state again to obtain the deserialization exception, which the JDBC plugin discards.
-   */
-  private Throwable reproduceReadFailure(String persistenceId) {
-    String query =
-        "SELECT state_serial_id, state_serial_manifest, state_payload FROM "
-            + jdbc.durableStateConfig().schemaAndTableName()
-            + " WHERE persistence_id = ?";
-    try (Connection connection = jdbc.db().source().createConnection()) {
-      Jdbc.first(connection, query, row -> JournalRow.Value.from(row, 1), persistenceId)
-          .ifPresent(state -> state.read(jdbc.serialization()));
-      return new IllegalStateException(
-          "The state of " + persistenceId + " was modified while it was being read");
-    } catch (Exception e) {
-      return e;
-    }
+  private Future<Optional<Row>> findRow(String persistenceId) {
+    return PooledStatements.asScala(
+        statements.run(
+            connection ->
+                Jdbc.first(
+                    connection,
+                    select.on(connection),
+                    row -> new Row(row.getLong(1), JournalRow.Value.from(row, 2)),
+                    persistenceId)));
   }
 }

@@ -2,12 +2,17 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.state.EventOrigin;
+import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.runtime.state.StoredTypeBinding;
+import java.io.NotSerializableException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.PersistentRepr$;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -17,6 +22,7 @@ import org.apache.pekko.serialization.Serializers;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.util.Failure;
 
 /**
  * An event as it is stored in the JDBC plugin's journal table.
@@ -62,6 +68,23 @@ record JournalRow(
 
     Object read(Serialization serialization) {
       return serialization.deserialize(bytes, serializer, manifest).get();
+    }
+
+    /** Deserializes the value. Only the mesh's own serializer reports a drift. */
+    Object read(Serialization serialization, Drift drift) {
+      Optional<StateSerializer> own =
+          serializer == StateSerializer.IDENTIFIER
+              ? StoredTypeBinding.find(serialization)
+              : Optional.empty();
+      if (own.isEmpty()) {
+        return read(serialization);
+      }
+      try {
+        return own.get().fromBinary(bytes, manifest, drift);
+      } catch (NotSerializableException e) {
+        // This rethrows the checked exception unwrapped, as Pekko's serialization does.
+        return new Failure<>(e).get();
+      }
     }
 
     /** Returns this value as an event for consumers, without deserializing it. */

@@ -1,9 +1,12 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.state.StoringService;
 import java.io.NotSerializableException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -25,17 +28,20 @@ import slick.jdbc.PostgresProfile;
  * The JDBC plugin's snapshot store, protected by a {@link DatabaseBreaker}. Pekko's built-in
  * circuit breaker would treat a snapshot that cannot be deserialized as a database outage.
  *
- * <p>On PostgreSQL, actors that recover at the same time load their snapshots with one query.
+ * <p>It reads the rows itself, so that it can recognize {@link IncompleteSnapshots}. On PostgreSQL,
+ * actors that recover at the same time load their snapshots with one query.
  */
 public final class SnapshotPlugin extends JdbcSnapshotStore {
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
   private final Serialization serialization = SerializationExtension.get(context().system());
 
-  /**
-   * The batched lookup of latest snapshots, or null if the database is not PostgreSQL or the
-   * application has configured a custom DAO.
-   */
+  private final PooledStatements statements = new PooledStatements(db());
+  private final SnapshotTable table;
+  private final IncompleteSnapshots incomplete;
+  private final boolean customDao;
+
+  /** The batched lookup of latest snapshots, or null if the database is not PostgreSQL. */
   private final @Nullable BatchedLookup<String, Optional<SnapshotTable.Row>> latest;
 
   /**
@@ -44,13 +50,13 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
    */
   public SnapshotPlugin(Config section) {
     super(section);
-    boolean batched =
-        slickDb().profile() instanceof PostgresProfile
-            && section.getString("dao").equals(DefaultSnapshotDao.class.getName());
+    table = new SnapshotTable(section.getConfig("tables"));
+    Config journalTables = context().system().settings().config().getConfig("jdbc-journal.tables");
+    incomplete = new IncompleteSnapshots(table, journalTables, serialization);
+    customDao = !section.getString("dao").equals(DefaultSnapshotDao.class.getName());
     latest =
-        batched
-            ? new BatchedLookup<>(
-                new PooledStatements(db()), new SnapshotTable(section.getConfig("tables"))::latest)
+        slickDb().profile() instanceof PostgresProfile
+            ? new BatchedLookup<>(statements, table::latest)
             : null;
   }
 
@@ -60,12 +66,30 @@ public final class SnapshotPlugin extends JdbcSnapshotStore {
   }
 
   private Future<Option<SelectedSnapshot>> load(String id, SnapshotSelectionCriteria criteria) {
-    if (latest == null || !criteria.equals(SnapshotSelectionCriteria.latest())) {
+    if (customDao) {
       return super.loadAsync(id, criteria);
     }
+    CompletableFuture<Optional<SnapshotTable.Row>> row =
+        latest != null && criteria.equals(SnapshotSelectionCriteria.latest())
+            ? latest.get(id, id)
+            : statements.run(
+                connection ->
+                    table.latest(
+                        connection, id, criteria.maxSequenceNr(), criteria.maxTimestamp()));
     // Deserializing on the plugin's dispatcher frees the database thread for the next batch.
-    return PooledStatements.asScala(latest.get(id, id))
-        .map(found -> OptionConverters.toScala(found.map(row -> row.read(serialization))), ec());
+    return PooledStatements.asScala(row)
+        .flatMap(found -> PooledStatements.asScala(read(found)), ec())
+        .map(OptionConverters::toScala, ec());
+  }
+
+  private CompletableFuture<Optional<SelectedSnapshot>> read(Optional<SnapshotTable.Row> row) {
+    Drift drift = new Drift();
+    Optional<SelectedSnapshot> snapshot = row.map(found -> found.read(serialization, drift));
+    List<String> missing = drift.missingFields();
+    return missing.isEmpty()
+        ? CompletableFuture.completedFuture(snapshot)
+        : statements.run(
+            connection -> incomplete.select(connection, snapshot.orElseThrow(), missing));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.state.JournalRow.Value;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,7 +17,7 @@ import org.apache.pekko.serialization.Serialization;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
-/** Read access to the JDBC plugin's snapshot table in PostgreSQL. All methods block. */
+/** Read access to the JDBC plugin's snapshot table. All methods block. */
 final class SnapshotTable {
 
   /** A snapshot in its serialized form. */
@@ -28,11 +29,11 @@ final class SnapshotTable {
       @Nullable Value metadata) {
 
     /** Deserializes the snapshot. Exceptions from the serializer are propagated. */
-    SelectedSnapshot read(Serialization serialization) {
+    SelectedSnapshot read(Serialization serialization, Drift drift) {
       Option<Object> meta = Option.apply(metadata == null ? null : metadata.read(serialization));
       return new SelectedSnapshot(
           new SnapshotMetadata(persistenceId, sequenceNumber, created, meta),
-          state.read(serialization));
+          state.read(serialization, drift));
     }
   }
 
@@ -47,17 +48,48 @@ final class SnapshotTable {
             ORDER BY {sequenceNumber} DESC LIMIT 1) s
       """;
 
+  private static final String SELECT_MATCHING =
+      """
+      SELECT {sequenceNumber}, {created}, {snapshotSerId}, {snapshotSerManifest}, {snapshotPayload},
+          {metaSerId}, {metaSerManifest}, {metaPayload}
+        FROM {snapshot} WHERE {persistenceId} = ? AND {sequenceNumber} <= ? AND {created} <= ?
+        ORDER BY {sequenceNumber} DESC
+      """;
+
   private final String selectLatest;
+  private final LazySql selectMatching;
 
   /**
    * Creates an instance that uses the table and column names in the plugin's {@code tables}
    * section.
    */
   SnapshotTable(Config tables) {
-    selectLatest = new SqlTemplate(tables, List.of("snapshot")).expand(SELECT_LATEST);
+    SqlTemplate template = new SqlTemplate(tables, List.of("snapshot"));
+    selectLatest = template.expand(SELECT_LATEST);
+    selectMatching = new LazySql(template, SELECT_MATCHING);
   }
 
-  /** Returns the latest snapshot of each actor, in the order of {@code ids}. */
+  /** Returns an actor's latest snapshot that does not exceed a sequence number and a timestamp. */
+  Optional<Row> latest(Connection connection, String id, long maxSequenceNumber, long maxCreated)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(selectMatching.on(connection))) {
+      // Not every database has a LIMIT clause.
+      select.setMaxRows(1);
+      return Jdbc.rows(select, row -> toRow(id, row), id, maxSequenceNumber, maxCreated).stream()
+          .findFirst();
+    }
+  }
+
+  private static Row toRow(String id, ResultSet row) throws SQLException {
+    return new Row(
+        id,
+        row.getLong(1),
+        row.getLong(2),
+        Value.from(row, 3),
+        row.getObject(6) == null ? null : Value.from(row, 6));
+  }
+
+  /** Returns the latest snapshot of each actor, in the order of {@code ids}. Needs PostgreSQL. */
   List<Optional<Row>> latest(Connection connection, List<String> ids) throws SQLException {
     List<Optional<Row>> rows = new ArrayList<>(Collections.nCopies(ids.size(), Optional.empty()));
     try (PreparedStatement select = connection.prepareStatement(selectLatest)) {
@@ -65,14 +97,7 @@ final class SnapshotTable {
       try (ResultSet resultSet = select.executeQuery()) {
         while (resultSet.next()) {
           int index = resultSet.getInt(9) - 1;
-          Row row =
-              new Row(
-                  ids.get(index),
-                  resultSet.getLong(1),
-                  resultSet.getLong(2),
-                  Value.from(resultSet, 3),
-                  resultSet.getObject(6) == null ? null : Value.from(resultSet, 6));
-          rows.set(index, Optional.of(row));
+          rows.set(index, Optional.of(toRow(ids.get(index), resultSet)));
         }
       }
     }

@@ -1,6 +1,8 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -29,6 +31,12 @@ record SqlTemplate(Config tables, List<String> used, UnaryOperator<String> quote
   /** Creates a template for PostgreSQL. */
   SqlTemplate(Config tables, List<String> used) {
     this(tables, used, name -> '"' + name.replace("\"", "\"\"") + '"');
+  }
+
+  /** Returns a copy that quotes identifiers for the database of a connection. */
+  SqlTemplate quotedFor(Connection connection) throws SQLException {
+    String mark = connection.getMetaData().getIdentifierQuoteString();
+    return new SqlTemplate(tables, used, name -> mark + name.replace(mark, mark + mark) + mark);
   }
 
   String expand(String template) {

@@ -169,6 +169,7 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
     List<Class<?>> classes = new ArrayList<>();
     if (writesTypes) {
       types.forEach(type -> classes.add(type.shape().rawType()));
+      classes.add(StateSerializer.Serialized.class);
     }
     return Optional.of(
         SerializerDetails.create(

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.StoredType;
@@ -8,6 +9,7 @@ import java.io.NotSerializableException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
@@ -24,6 +26,10 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   /** The current format version. Values are encoded as CBOR, like messages between nodes. */
   private static final String VERSION = "1/";
+
+  /** A value that has been serialized already. Pekko accepts only objects that it can serialize. */
+  @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on, and never compared.
+  public record Serialized(String manifest, byte[] bytes) {}
 
   private record Stored(String manifest, String service, Class<?> type, StoredCodec codec) {}
 
@@ -55,11 +61,14 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   @Override
   public String manifest(Object value) {
-    return stored(value).manifest();
+    return value instanceof Serialized ready ? ready.manifest() : stored(value).manifest();
   }
 
   @Override
   public byte[] toBinary(Object value) {
+    if (value instanceof Serialized ready) {
+      return ready.bytes();
+    }
     try {
       return stored(value).codec().encode(value);
     } catch (CodecException e) {
@@ -97,12 +106,24 @@ public final class StateSerializer extends SerializerWithStringManifest {
 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
+    return fromBinary(bytes, manifest, new Drift());
+  }
+
+  /** Deserializes a value, and records how its writer's types differ from the current ones. */
+  public Object fromBinary(byte[] bytes, String manifest, Drift drift)
+      throws NotSerializableException {
     try {
-      return codec(manifest).decode(bytes);
+      return codec(manifest).decode(bytes, drift);
     } catch (CodecException e) {
       throw new NotSerializableException(
           "Failed to deserialize a value stored as '" + manifest + "': " + e.getMessage());
     }
+  }
+
+  /** Returns the codec of the type with this manifest, which may be a former one. */
+  public Optional<StoredCodec> findCodec(String manifest) {
+    return Optional.ofNullable(byManifest.getOrDefault(manifest, byFormerManifest.get(manifest)))
+        .map(Stored::codec);
   }
 
   /** Converts a stored value to JSON. */

@@ -3,9 +3,12 @@ package io.actormesh.runtime.state;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.membership.pekko.ControlJackson;
 import java.io.NotSerializableException;
+import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.jackson.JacksonSerializer;
 import org.jetbrains.annotations.ApiStatus;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Registers a {@link StateSerializer} with Pekko in such a way that values which Pekko's Jackson
@@ -27,6 +30,13 @@ public final class StoredTypeBinding extends JacksonSerializer {
   public StoredTypeBinding(ExtendedActorSystem system, StateSerializer delegate) {
     super(system, ControlJackson.BINDING, new ObjectMapper());
     this.delegate = delegate;
+  }
+
+  /** Returns the node's serializer of stored types, or empty if the node declares none. */
+  public static Optional<StateSerializer> find(Serialization serialization) {
+    return OptionConverters.toJava(
+            serialization.serializerByIdentity().get(StateSerializer.IDENTIFIER))
+        .map(binding -> ((StoredTypeBinding) binding).delegate);
   }
 
   @Override

@@ -1,0 +1,140 @@
+package io.actormesh.state;
+
+import com.typesafe.config.Config;
+import io.actormesh.runtime.codec.Drift;
+import io.actormesh.state.JournalRow.Value;
+import io.actormesh.state.SnapshotTable.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.serialization.Serialization;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides where a recovery starts if the latest snapshot lacks a field of the current state. The
+ * events may determine that field, so the snapshot is skipped if they can be replayed instead.
+ * Thread-safe.
+ */
+final class IncompleteSnapshots {
+  private static final Logger LOG = LoggerFactory.getLogger(IncompleteSnapshots.class);
+
+  /** Bounds the additional time of a recovery, because a deployment recovers all entities. */
+  static final int MAX_REPLAYED_EVENTS = 10_000;
+
+  private static final int MAX_EARLIER_SNAPSHOTS = 16;
+  private static final int EVENTS_PER_QUERY = 250;
+
+  private static final String SELECT_EVENTS =
+      "SELECT {eventSerId}, {eventSerManifest}, {eventPayload} FROM {event_journal}"
+          + " WHERE {persistenceId} = ? AND {sequenceNumber} BETWEEN ? AND ? AND {deleted} = ?";
+
+  private final SnapshotTable snapshots;
+  private final LazySql selectEvents;
+  private final Serialization serialization;
+  private final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+  IncompleteSnapshots(SnapshotTable snapshots, Config journalTables, Serialization serialization) {
+    this.snapshots = snapshots;
+    this.selectEvents =
+        new LazySql(new SqlTemplate(journalTables, List.of("event_journal")), SELECT_EVENTS);
+    this.serialization = serialization;
+  }
+
+  /**
+   * Returns the snapshot from which to recover: an earlier one that is complete, none, or the
+   * latest one. This method blocks.
+   *
+   * @param missing the fields that the latest snapshot lacks
+   */
+  Optional<SelectedSnapshot> select(
+      Connection connection, SelectedSnapshot latest, List<String> missing) throws SQLException {
+    String id = latest.metadata().persistenceId();
+    long end = latest.metadata().sequenceNr();
+    Optional<SelectedSnapshot> earlier = earlierComplete(connection, id, end);
+    long start = earlier.map(snapshot -> snapshot.metadata().sequenceNr()).orElse(0L);
+    Optional<String> obstacle = findObstacle(connection, id, start, end);
+    if (obstacle.isEmpty()) {
+      if (reported.add(missing)) {
+        LOG.info(
+            "Recovering {} from its events, because its latest snapshot lacks {}. Further"
+                + " occurrences are not logged.",
+            id,
+            missing);
+      }
+      return earlier;
+    }
+    if (reported.add(List.of(missing, obstacle))) {
+      LOG.warn(
+          "The latest snapshot of {} lacks {}, and {}. These fields therefore start from their"
+              + " defaults at event {}. If they must reflect earlier events, correct them with a"
+              + " new event. Further occurrences are not logged.",
+          id,
+          missing,
+          obstacle.get(),
+          end);
+    }
+    return Optional.of(latest);
+  }
+
+  private Optional<SelectedSnapshot> earlierComplete(Connection connection, String id, long end)
+      throws SQLException {
+    long before = end;
+    for (int i = 0; i < MAX_EARLIER_SNAPSHOTS && end - before < MAX_REPLAYED_EVENTS; i++) {
+      Optional<Row> row = snapshots.latest(connection, id, before - 1, Long.MAX_VALUE);
+      if (row.isEmpty()) {
+        break;
+      }
+      Optional<SelectedSnapshot> complete = readIfComplete(row.get());
+      if (complete.isPresent()) {
+        return complete;
+      }
+      before = row.get().sequenceNumber();
+    }
+    return Optional.empty();
+  }
+
+  private Optional<SelectedSnapshot> readIfComplete(Row row) {
+    Drift drift = new Drift();
+    try {
+      return Optional.of(row.read(serialization, drift))
+          .filter(snapshot -> drift.missingFields().isEmpty());
+    } catch (Exception unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the reason why the events after {@code start} cannot be replayed, if any. */
+  private Optional<String> findObstacle(Connection connection, String id, long start, long end)
+      throws SQLException {
+    if (end - start > MAX_REPLAYED_EVENTS) {
+      return Optional.of("it replaces more than " + MAX_REPLAYED_EVENTS + " events");
+    }
+    for (long from = start + 1; from <= end; from += EVENTS_PER_QUERY) {
+      long to = Math.min(end, from + EVENTS_PER_QUERY - 1);
+      List<Value> events =
+          Jdbc.query(
+              connection,
+              selectEvents.on(connection),
+              row -> Value.from(row, 1),
+              id,
+              from,
+              to,
+              false);
+      if (events.size() <= to - from) {
+        return Optional.of("events that it replaces have been deleted");
+      }
+      try {
+        events.forEach(event -> event.read(serialization));
+      } catch (Exception unreadable) {
+        // An application may drop the type of an old event once snapshots cover it.
+        return Optional.of("events that it replaces can no longer be read");
+      }
+    }
+    return Optional.empty();
+  }
+}

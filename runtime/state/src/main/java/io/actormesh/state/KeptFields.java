@@ -1,0 +1,71 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.UnknownFields;
+import io.actormesh.runtime.state.StateSerializer;
+import io.actormesh.runtime.state.StateSerializer.Serialized;
+import io.actormesh.runtime.state.StoredTypeBinding;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.serialization.Serialization;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serializes a durable state together with the fields that only another release knows, and reports
+ * each such field once. Thread-safe.
+ */
+final class KeptFields {
+  private static final Logger LOG = LoggerFactory.getLogger(KeptFields.class);
+
+  private final Serialization serialization;
+  private final Set<String> reportedKept = ConcurrentHashMap.newKeySet();
+  private final Set<String> reportedDropped = ConcurrentHashMap.newKeySet();
+
+  KeptFields(Serialization serialization) {
+    this.serialization = serialization;
+  }
+
+  /**
+   * Returns the state with the unknown fields of the stored one, or empty if none of them remain.
+   */
+  Optional<Serialized> merge(String persistenceId, Serialized stored, Object state) {
+    if (serialization.findSerializerFor(state).identifier() != StateSerializer.IDENTIFIER) {
+      return Optional.empty();
+    }
+    StateSerializer serializer = StoredTypeBinding.find(serialization).orElseThrow();
+    String manifest = serializer.manifest(state);
+    UnknownFields.Result result =
+        codec(serializer, manifest)
+            .keepUnknownFields(
+                codec(serializer, stored.manifest()), stored.bytes(), serializer.toBinary(state));
+    result.kept().stream().filter(reportedKept::add).forEach(KeptFields::logKept);
+    result.dropped().stream()
+        .filter(reportedDropped::add)
+        .forEach(field -> logDropped(persistenceId, field));
+    return result.hasUnknown()
+        ? Optional.of(new Serialized(manifest, result.bytes()))
+        : Optional.empty();
+  }
+
+  private static StoredCodec codec(StateSerializer serializer, String manifest) {
+    return serializer.findCodec(manifest).orElseThrow();
+  }
+
+  private static void logKept(String field) {
+    LOG.info(
+        "Keeping the stored field {}, which this release does not have. If it was removed for good,"
+            + " name it in @JsonIgnoreProperties on its type, so that the next write erases it.",
+        field);
+  }
+
+  private static void logDropped(String persistenceId, String field) {
+    LOG.warn(
+        "Erased the stored field {} of {}, which this release does not have, because the object"
+            + " that contained it was replaced by a different one. A release that has the field"
+            + " reads its default. Further occurrences are not logged.",
+        field,
+        persistenceId);
+  }
+}
