@@ -1,7 +1,6 @@
 package io.actormesh.validation;
 
 import io.actormesh.runtime.codec.FieldProblem;
-import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
@@ -9,10 +8,14 @@ import io.actormesh.runtime.contract.Shape;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes violations with the JSON names of their fields. Thread-safe. */
 final class ViolationPaths {
@@ -24,12 +27,38 @@ final class ViolationPaths {
     this.root = root;
   }
 
-  String describe(ConstraintViolation<?> violation) {
-    StringBuilder path = new StringBuilder();
-    Optional<Shape> owner = Optional.of(root);
+  /** Returns the error message for the violations, or null if the list is empty. */
+  static @Nullable String join(List<String> violations) {
+    return violations.isEmpty()
+        ? null
+        : violations.stream()
+            .limit(Provider.MAX_VIOLATIONS)
+            .sorted()
+            .collect(Collectors.joining("; "));
+  }
+
+  static String keyStep(Object key) {
+    return "[" + FieldProblem.quote(key.toString()) + "]";
+  }
+
+  /** Describes the violations in an object of the root shape, whose own path is the prefix. */
+  List<String> describe(String prefix, Set<? extends ConstraintViolation<?>> violations) {
+    return violations.isEmpty()
+        ? List.of()
+        : violations.stream().map(each -> describe(prefix, Optional.of(root), each)).toList();
+  }
+
+  /** Describes the violations in the value of a property that has no JSON name. */
+  List<String> describeValue(Set<? extends ConstraintViolation<?>> violations) {
+    return violations.stream().map(each -> describe("", Optional.empty(), each)).toList();
+  }
+
+  private String describe(String prefix, Optional<Shape> start, ConstraintViolation<?> violation) {
+    StringBuilder path = new StringBuilder(prefix);
+    Optional<Shape> owner = start;
     for (Path.Node node : violation.getPropertyPath()) {
       if (node.getKey() != null) {
-        path.append('[').append(FieldProblem.quote(node.getKey().toString())).append(']');
+        path.append(keyStep(node.getKey()));
       } else if (node.isInIterable()) {
         path.append('[').append(Objects.toString(node.getIndex(), "")).append(']');
       }
@@ -44,7 +73,8 @@ final class ViolationPaths {
   }
 
   private Optional<JsonField> field(Shape owner, String name) {
-    return DeclaredConstraints.objects(owner).stream()
+    return Content.of(owner).objects().stream()
+        .filter(each -> !each.isWrapper())
         .flatMap(each -> mappings.computeIfAbsent(each, ObjectMapping::of).component(name).stream())
         .findFirst();
   }

@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Empty;
 import io.actormesh.grpc.client.GrpcClient;
 import io.actormesh.grpc.client.GrpcMethod;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
-import io.actormesh.runtime.codec.mapping.MappingProblem;
+import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.InvalidRequest;
 import io.actormesh.testkit.MeshCluster;
@@ -19,6 +20,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,7 +28,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -56,7 +59,24 @@ class BeanValidationTest {
 
   record Upload(Source<Line, NotUsed> lines, ActorRef<String> replyTo) implements Command {}
 
-  record Unchecked(@Valid Line checked, Line line) implements Command {}
+  record Names(Source<@NotBlank String, NotUsed> names, ActorRef<String> replyTo)
+      implements Command {}
+
+  /** A message whose reply is the failure of its stream. */
+  record Tags(Source<@NotBlank String, NotUsed> tags, ActorRef<String> replyTo)
+      implements Command {}
+
+  record Note(@NotBlank String text) {}
+
+  record Unchecked(@Valid Note checked, Note note) implements Command {}
+
+  record Label(
+      @Size(max = 3) Optional<String> code,
+      @Min(1) int copies,
+      @NotNull Optional<String> title,
+      Map<@Size(max = 5) String, List<@Size(max = 7) String>> tags,
+      ActorRef<String> replyTo)
+      implements Command {}
 
   record Opaque(@NotBlank Empty value) implements Command {}
 
@@ -89,6 +109,16 @@ class BeanValidationTest {
         (actor, message) -> {
           if (message instanceof Order order) {
             order.replyTo().tell("ok");
+          } else if (message instanceof Label label) {
+            label.replyTo().tell("ok");
+          } else if (message instanceof Names names) {
+            var unused =
+                names.names().run(actor.getSystem()).thenRun(() -> names.replyTo().tell("ok"));
+          } else if (message instanceof Tags tags) {
+            var unused =
+                tags.tags()
+                    .run(actor.getSystem())
+                    .whenComplete((done, failure) -> tags.replyTo().tell(String.valueOf(failure)));
           } else if (message instanceof Upload upload) {
             var unused =
                 upload.lines().run(actor.getSystem()).thenRun(() -> upload.replyTo().tell("ok"));
@@ -128,7 +158,17 @@ class BeanValidationTest {
 
   @Test
   void streamElementsAreValidated() throws Exception {
-    assertThat(post("upload", "x-ndjson", INVALID + "\n")).startsWith("400").contains("qty: ");
+    assertThat(post("upload", "x-ndjson", INVALID + "\n"))
+        .startsWith("400")
+        .contains("lines[].qty: ");
+    assertThat(post("names", "x-ndjson", "\"a\"\n\"b\"\n")).startsWith("200");
+    assertThat(post("names", "x-ndjson", "\"a\"\n\" \"\n")).startsWith("400").contains("names[]: ");
+  }
+
+  @Test
+  void unusableConstraintAffectsNeitherValidRequestsNorOtherFields() throws Exception {
+    assertThat(post("label", "json", "{\"code\":\"a\",\"copies\":1}")).startsWith("200");
+    assertThat(post("label", "json", "{\"copies\":0}")).startsWith("400").contains("copies: ");
   }
 
   @Test
@@ -139,6 +179,15 @@ class BeanValidationTest {
         .havingCause()
         .isInstanceOf(InvalidRequest.class)
         .withMessageContaining("size: ");
+  }
+
+  @Test
+  void streamElementsWithinTheMeshAreValidated() {
+    Source<String, NotUsed> names = Source.from(List.of("a", " "));
+    assertThat(mesh.client(CONTRACT).<String>ask(replyTo -> new Tags(names, replyTo)))
+        .succeedsWithin(Duration.ofSeconds(20))
+        .asString()
+        .contains("MESH-ARGUMENT-FAILED", "tags[]: ");
   }
 
   @Test
@@ -183,20 +232,29 @@ class BeanValidationTest {
     assertThat(api.at("/components/schemas/Bean/required/0").asText()).isEqualTo("owner");
     assertThat(api.at("/paths/~1pages~1{size}/get/parameters/0/schema/minimum").asInt())
         .isEqualTo(1);
+    assertThat(api.at("/components/schemas/Note/properties/text").toString())
+        .contains("string")
+        .doesNotContain("minLength");
+    JsonNode label = api.at("/components/schemas/LabelRequest");
+    assertThat(label.at("/properties/code").toString()).contains("string").doesNotContain("max");
+    assertThat(label.at("/properties/copies/minimum").asInt()).isEqualTo(1);
+    assertThat(label.at("/properties/tags/additionalProperties/items/maxLength").asInt())
+        .isEqualTo(7);
+    assertThat(label.at("/required").toString()).isEqualTo("[\"copies\"]");
   }
 
   @Test
   void constraintsWithoutEffectAreReported() {
-    assertThat(fixes("order", true)).isEmpty();
-    assertThat(fixes("order", false)).contains("actormesh-validation");
-    assertThat(fixes("unchecked", true)).contains("@Valid");
-    assertThat(fixes("opaque", true)).contains("ConstraintValidator");
+    Operation<?> order = CONTRACT.operation("order").orElseThrow();
+    assertThat(MessageValidator.problems(order)).isEmpty();
+    assertThat(DeclaredConstraints.withoutProvider(order).toString())
+        .contains("@Positive on quantity", "actormesh-validation");
+    assertThat(problems("unchecked")).contains("Unchecked.note", "@Valid");
+    assertThat(problems("opaque")).contains("ConstraintValidator");
+    assertThat(problems("label")).contains("@Size on code", "HV000030").doesNotContain("@Min");
   }
 
-  private static String fixes(String operation, boolean installed) {
-    return DeclaredConstraints.unenforced(CONTRACT.operation(operation).orElseThrow(), installed)
-        .stream()
-        .map(MappingProblem::fix)
-        .collect(Collectors.joining());
+  private static String problems(String operation) {
+    return MessageValidator.problems(CONTRACT.operation(operation).orElseThrow()).toString();
   }
 }

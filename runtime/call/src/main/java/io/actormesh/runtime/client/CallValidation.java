@@ -24,11 +24,12 @@ final class CallValidation<C> {
 
   CallValidation(ServiceContract<C> contract) {
     for (Operation<C> operation : contract.operations()) {
-      MessageValidator.of(operation.message()).ifPresent(check -> messages.put(operation, check));
-      operation
-          .argumentElement()
-          .flatMap(MessageValidator::of)
-          .ifPresent(check -> elements.put(operation, check));
+      MessageValidator.of(operation)
+          .ifPresent(
+              enforcement -> {
+                enforcement.message().ifPresent(check -> messages.put(operation, check));
+                enforcement.element().ifPresent(check -> elements.put(operation, check));
+              });
     }
   }
 

@@ -236,7 +236,7 @@ public final class JsonMessages {
         operation.reply().map(replies::of).orElse(null),
         operation.replyElement().map(replies::of).orElse(null),
         operation.argumentElement().map(requests::of).orElse(null),
-        operation.argumentElement().flatMap(MessageValidator::of).orElse(any -> null));
+        MessageValidator.elementCheck(operation));
   }
 
   private static <C> C create(

@@ -1,6 +1,11 @@
 package io.actormesh.runtime.codec;
 
-import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraint;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
+import io.actormesh.runtime.codec.mapping.MappingProblem;
+import io.actormesh.runtime.contract.Operation;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +17,7 @@ public interface MessageValidator {
       ServiceLoader.load(MessageValidator.class, MessageValidator.class.getClassLoader())
           .findFirst();
 
-  /** The check of the values of one shape. Thread-safe. */
+  /** The check of messages or stream elements. Thread-safe. */
   interface Check {
     /** Returns a description of the violations with their field names, or null if there is none. */
     @Nullable String violations(Object value);
@@ -27,11 +32,38 @@ public interface MessageValidator {
     }
   }
 
-  /** Returns the check of a shape, or empty if it has no constraints. */
-  Optional<Check> checkOf(Shape shape);
+  /**
+   * The validation of the requests of one operation.
+   *
+   * @param message the check of the message, or empty if it has no enforced constraints
+   * @param element the check of each element of the streamed argument
+   * @param enforced for each class in the request, the constraints that are enforced wherever the
+   *     class occurs
+   * @param problems the declared constraints that are not enforced
+   */
+  record Enforcement(
+      Optional<Check> message,
+      Optional<Check> element,
+      Map<Class<?>, List<DeclaredConstraint>> enforced,
+      List<MappingProblem> problems) {}
 
-  /** Returns the check of a shape, or empty if it has no constraints or the module is absent. */
-  static Optional<Check> of(Shape shape) {
-    return INSTALLED.flatMap(validator -> validator.checkOf(shape));
+  /** Returns the validation of an operation. */
+  Enforcement enforcementOf(Operation<?> operation);
+
+  /** Returns the validation of an operation, or empty if the module is absent. */
+  static Optional<Enforcement> of(Operation<?> operation) {
+    return INSTALLED.map(validator -> validator.enforcementOf(operation));
+  }
+
+  /** Returns the check of an operation's stream elements, which may accept every element. */
+  static Check elementCheck(Operation<?> operation) {
+    return of(operation).flatMap(Enforcement::element).orElse(any -> null);
+  }
+
+  /** Returns the constraints in the requests of an operation that this node does not enforce. */
+  static List<MappingProblem> problems(Operation<?> operation) {
+    return of(operation)
+        .map(Enforcement::problems)
+        .orElseGet(() -> DeclaredConstraints.withoutProvider(operation));
   }
 }

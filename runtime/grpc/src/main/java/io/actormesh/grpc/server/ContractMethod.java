@@ -47,8 +47,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     this.service = service;
     this.method = method;
     this.operation = method.operation();
-    this.elementCheck =
-        operation.argumentElement().flatMap(MessageValidator::of).orElse(any -> null);
+    this.elementCheck = MessageValidator.elementCheck(operation);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.ContractSelfCheck;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.RoundTripWarnings;
-import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.SettingsCheck;
@@ -137,9 +136,8 @@ record CallFeature(
   }
 
   private static void checkConstraints(ServiceContract<?> contract, Findings findings) {
-    boolean installed = MessageValidator.INSTALLED.isPresent();
     contract.operations().stream()
-        .flatMap(operation -> DeclaredConstraints.unenforced(operation, installed).stream())
+        .flatMap(operation -> MessageValidator.problems(operation).stream())
         .distinct()
         .forEach(
             each ->

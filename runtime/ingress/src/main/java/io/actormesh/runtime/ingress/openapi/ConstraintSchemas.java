@@ -2,40 +2,57 @@ package io.actormesh.runtime.ingress.openapi;
 
 import static io.actormesh.runtime.codec.mapping.DeclaredConstraints.attribute;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.codec.ExternalValues;
-import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraint;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 
 /** Adds the standard Bean Validation constraints of a component to its JSON schema. */
 final class ConstraintSchemas {
   private ConstraintSchemas() {}
 
-  /** Returns whether the constraints reject an omitted component. */
-  static boolean isRequired(CompositeShape owner, int component) {
+  /** Returns whether a constraint rejects an omitted component. */
+  static boolean isRequired(CompositeShape owner, int component, DeclaredConstraint constraint) {
+    Object missing = ExternalValues.missingValue(owner, component);
     boolean defaultsToNull =
-        !(ExternalValues.missingValue(owner, component) instanceof Collection<?>)
+        !(missing instanceof Collection<?>
+                || missing instanceof Map<?, ?>
+                || missing instanceof Optional<?>)
             && !owner.declaration(component).hasDefault();
-    return DeclaredConstraints.of(owner, component).stream()
-        .anyMatch(
-            each -> name(each).matches(defaultsToNull ? "Not(Null|Blank|Empty)" : "NotEmpty"));
+    return constraint.path().isEmpty()
+        && name(constraint.annotation())
+            .matches(defaultsToNull ? "Not(Null|Blank|Empty)" : "NotEmpty");
   }
 
-  static void apply(ObjectNode schema, CompositeShape owner, int component) {
-    Shape shape = owner.components().get(component).shape();
-    DeclaredConstraints.of(owner, component).forEach(each -> apply(schema, shape, each));
-    for (Annotation each : DeclaredConstraints.ofElements(owner, component)) {
+  /** Adds a constraint of a component or of one of its type arguments. Map keys are omitted. */
+  static void apply(ObjectNode component, Shape componentShape, DeclaredConstraint constraint) {
+    JsonNode schema = component;
+    Shape shape = componentShape;
+    for (int argument : constraint.path()) {
       if (shape instanceof Shape.Maybe maybe) {
-        apply(schema, maybe.value(), each);
+        shape = maybe.value();
       } else if (shape instanceof Shape.Items items) {
-        apply((ObjectNode) schema.get("items"), items.element(), each);
-      } else if (shape instanceof Shape.Entries entries) {
-        apply((ObjectNode) schema.get("additionalProperties"), entries.value(), each);
+        schema = schema.path("items");
+        shape = items.element();
+      } else if (shape instanceof Shape.Entries entries && argument > 0) {
+        schema = schema.path("additionalProperties");
+        shape = entries.value();
+      } else {
+        return;
       }
+    }
+    if (schema instanceof ObjectNode target) {
+      apply(
+          target,
+          shape instanceof Shape.Maybe maybe ? maybe.value() : shape,
+          constraint.annotation());
     }
   }
 

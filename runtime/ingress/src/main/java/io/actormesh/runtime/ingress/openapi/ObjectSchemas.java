@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.mapping.Conversion;
-import io.actormesh.runtime.codec.mapping.DeclaredConstraints;
+import io.actormesh.runtime.codec.mapping.DeclaredConstraint;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.codec.mapping.ReachableShapes;
@@ -13,6 +13,7 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class ObjectSchemas {
   // These are classes rather than shapes, because contracts that share a class share its schema.
   private final Set<Class<?>> inRequests = new HashSet<>();
   private final Set<Class<?>> inReplies = new HashSet<>();
-  private final Set<Class<?>> validated = new HashSet<>();
+  private final Map<Class<?>, List<DeclaredConstraint>> enforced = new HashMap<>();
 
   /** The directions that a schema describes. */
   private record Use(boolean requests, boolean replies) {}
@@ -45,14 +46,17 @@ final class ObjectSchemas {
 
   void declare(List<Operation<?>> operations) {
     operations.forEach(reachable::add);
-    if (MessageValidator.INSTALLED.isPresent()) {
-      operations.forEach(
-          operation ->
-              DeclaredConstraints.validated(operation)
-                  .forEach(shape -> validated.add(shape.rawType())));
-    }
+    operations.stream()
+        .flatMap(operation -> MessageValidator.of(operation).stream())
+        .forEach(enforcement -> enforcement.enforced().forEach(this::retainEnforced));
     reachable.inRequests().forEach(shape -> inRequests.add(shape.rawType()));
     reachable.inReplies().forEach(shape -> inReplies.add(shape.rawType()));
+  }
+
+  /** Keeps the constraints that every operation enforces, because a class has only one schema. */
+  private void retainEnforced(Class<?> type, List<DeclaredConstraint> constraints) {
+    enforced.merge(
+        type, constraints, (first, next) -> first.stream().filter(next::contains).toList());
   }
 
   ObjectMapping mapping(CompositeShape shape) {
@@ -162,18 +166,23 @@ final class ObjectSchemas {
 
   /** Returns the schema of a field with the constraints that are enforced. */
   ObjectNode constrain(ObjectNode schema, CompositeShape owner, JsonField field) {
-    if (isValidated(owner, field)) {
-      ConstraintSchemas.apply(schema, owner, field.component());
-    }
+    constraints(owner, field).forEach(each -> ConstraintSchemas.apply(schema, field.shape(), each));
     return schema;
   }
 
   private boolean mustBeSet(CompositeShape owner, JsonField field) {
-    return isValidated(owner, field) && ConstraintSchemas.isRequired(owner, field.component());
+    return constraints(owner, field).stream()
+        .anyMatch(each -> ConstraintSchemas.isRequired(owner, field.component(), each));
   }
 
-  private boolean isValidated(CompositeShape owner, JsonField field) {
-    return field.component() != JsonField.COMPUTED && validated.contains(owner.rawType());
+  private List<DeclaredConstraint> constraints(CompositeShape owner, JsonField field) {
+    if (field.component() == JsonField.COMPUTED) {
+      return List.of();
+    }
+    String name = owner.components().get(field.component()).name();
+    return enforced.getOrDefault(owner.rawType(), List.of()).stream()
+        .filter(each -> each.isOn(name))
+        .toList();
   }
 
   private static boolean canBeNull(CompositeShape owner, JsonField field) {
