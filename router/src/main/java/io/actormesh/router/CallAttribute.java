@@ -84,7 +84,10 @@ public record CallAttribute(Kind kind, String name) {
   @ApiStatus.Internal
   public long hash(RoutedCall call) {
     Object value = of(call);
-    return value == null ? 0 : KeyHash.of(value);
+    if (value == null) {
+      return 0;
+    }
+    return kind == Kind.HEADER ? HeaderDigest.keyHash((String) value) : KeyHash.of(value);
   }
 
   /** Returns this attribute in the format that {@link #parse} accepts. */

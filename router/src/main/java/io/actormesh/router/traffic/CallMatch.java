@@ -1,10 +1,15 @@
 package io.actormesh.router.traffic;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.actormesh.router.CallAttribute;
+import io.actormesh.router.HeaderDigest;
 import io.actormesh.router.RoutedCall;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +54,23 @@ public final class CallMatch {
     this.attributes = this.values.keySet().toArray(CallAttribute[]::new);
     this.acceptedValues = new Set<?>[attributes.length];
     for (int i = 0; i < acceptedValues.length; i++) {
-      acceptedValues[i] = this.values.get(attributes[i]);
+      Set<String> accepted = this.values.getOrDefault(attributes[i], Set.of());
+      acceptedValues[i] =
+          attributes[i].kind() == CallAttribute.Kind.HEADER ? headerForms(accepted) : accepted;
     }
     this.groups = Set.copyOf(groups);
     this.callerGroups = this.groups.toArray(String[]::new);
+  }
+
+  /**
+   * Returns the forms in which a call can carry the given header values. HTTP headers are decoded
+   * as ISO-8859-1 although most clients send UTF-8, and either form may be replaced by its digest.
+   */
+  private static Set<String> headerForms(Set<String> values) {
+    return values.stream()
+        .flatMap(value -> Stream.of(value, new String(value.getBytes(UTF_8), ISO_8859_1)))
+        .flatMap(value -> Stream.of(value, HeaderDigest.of(value)))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the accepted values for each attribute. */

@@ -35,6 +35,11 @@ final class CallMatches {
           ROUTE + ", " + CONDITION.expected(),
           text -> text.equals(ROUTE) || CONDITION.accepts(text));
 
+  /** A value has no maximum length, because a header can be as long as the ingress allows. */
+  private static final TextRule VALUE =
+      new TextRule(
+          "a single-line string", text -> text.chars().noneMatch(c -> c < ' ' || c == 0x7F));
+
   private CallMatches() {}
 
   /**
@@ -46,13 +51,12 @@ final class CallMatches {
 
   /** Reads the {@code when} conditions of a rule. A rule without conditions matches all calls. */
   static CallMatch read(StrictConfig rule) {
-    return match(rule, rule.stringListMap(WHEN, CONDITION, TextRule.LABEL_VALUE));
+    return match(rule, rule.stringListMap(WHEN, CONDITION, VALUE));
   }
 
   /** Reads the {@code when} conditions of a rule, including ingress routes. */
   static Conditions conditions(StrictConfig rule) {
-    Map<String, List<String>> when =
-        rule.stringListMap(WHEN, CONDITION_OR_ROUTE, TextRule.LABEL_VALUE);
+    Map<String, List<String>> when = rule.stringListMap(WHEN, CONDITION_OR_ROUTE, VALUE);
     return new Conditions(match(rule, when), Set.copyOf(when.getOrDefault(ROUTE, List.of())));
   }
 
