@@ -368,7 +368,7 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
 
   @Override
   public @Nullable String header(String name) {
-    String value = baggage.get(name);
+    String value = baggage.forRule(name);
     return value == null ? target.protocol().header(this, name) : value;
   }
 

@@ -41,7 +41,7 @@ record PendingMessageCall(@Override String operation, CallOptions options, Predi
 
   @Override
   public @Nullable String header(String name) {
-    return options.baggage().get(name);
+    return options.baggage().forRule(name);
   }
 
   @Override

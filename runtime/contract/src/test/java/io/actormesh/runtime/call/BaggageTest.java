@@ -3,6 +3,7 @@ package io.actormesh.runtime.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +43,27 @@ class BaggageTest {
     Baggage sixteen = full;
     assertThat(sixteen.with("h3", "again").get("h3")).isEqualTo("again");
     assertThatIllegalArgumentException().isThrownBy(() -> sixteen.with("one-more", ""));
+  }
+
+  @Test
+  void entriesAndRuleHeadersHaveSeparateSizeLimits() {
+    Map<String, RuleHeader> headers = new HashMap<>();
+    for (int i = 0; i < 1000; i++) {
+      headers.put("x-" + i, new RuleHeader("x".repeat(256), false));
+    }
+    Baggage baggage = Baggage.EMPTY.withRuleHeaders(headers);
+
+    assertThat(baggage.size()).isBetween(63 * 1024, 64 * 1024);
+    assertThat(Baggage.of(Map.of("a", "x".repeat(60_000))).over(baggage).with("b", "").toMap())
+        .containsOnlyKeys("a", "b");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Baggage.of(Map.of("a", "x".repeat(70_000))))
+        .withMessageContaining("65536");
+  }
+
+  @Test
+  void toStringRedactsCredentials() {
+    assertThat(Baggage.EMPTY.with("Authorization", "secret").with("a", "1"))
+        .hasToString("{a=1, authorization=(redacted)}");
   }
 }

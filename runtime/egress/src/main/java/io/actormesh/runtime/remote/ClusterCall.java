@@ -9,6 +9,9 @@ import io.actormesh.runtime.config.TextRule;
 import io.actormesh.runtime.link.CallValues;
 import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.runtime.link.OutboundCall;
+import io.actormesh.runtime.link.frame.BasicBaggage;
+import io.actormesh.runtime.link.frame.FullBaggageFrame;
+import io.actormesh.runtime.link.frame.LinkProtocolException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -41,6 +44,9 @@ public record ClusterCall(
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
+
+  /** An invalid request ID, which every release reads as absent. */
+  private static final String NO_REQUEST_ID = " ";
 
   public ClusterCall {
     require(TextRule.LINE.accepts(caller), "the caller is not " + TextRule.LINE.expected());
@@ -77,14 +83,18 @@ public record ClusterCall(
       writeText(out, identity == null ? "" : identity);
       writeText(out, trace == null ? "" : trace.traceparent());
       writeText(out, trace == null ? "" : trace.state());
-      Map<String, String> entries = values.baggage().toMap();
+      Map<String, String> entries = BasicBaggage.entries(values.baggage());
       out.writeByte(entries.size());
       entries.forEach(
           (name, value) -> {
             writeText(out, name);
             writeText(out, value);
           });
-      writeInherited(out, values.inherited());
+      boolean fullBaggage = !values.baggage().isBasic();
+      writeInherited(out, values.inherited(), fullBaggage);
+      if (fullBaggage) {
+        FullBaggageFrame.writeBody(out, values.baggage());
+      }
       out.setInt(0, out.writerIndex() - Integer.BYTES);
       out.writeBytes(payload, payload.readerIndex(), payload.readableBytes());
       return ByteBufUtil.getBytes(out);
@@ -115,7 +125,11 @@ public record ClusterCall(
       TraceContext trace = TraceContext.parse(readText(in), readText(in)).orElse(null);
       Baggage baggage = Baggage.EMPTY;
       for (int entries = in.readUnsignedByte(); entries > 0; entries--) {
-        baggage = baggage.with(readText(in), readText(in));
+        baggage = BasicBaggage.withReceived(baggage, readText(in), readText(in));
+      }
+      InheritedValues inherited = readInherited(in);
+      if (in.isReadable()) {
+        baggage = FullBaggageFrame.read(in);
       }
       require(
           Stream.of(service, operation, codec).allMatch(TextRule.NAME::accepts),
@@ -128,19 +142,23 @@ public record ClusterCall(
           attempt,
           trace,
           identity.isEmpty() ? null : identity,
-          CallValues.of(client, baggage, null, null, null, readInherited(in), false));
+          CallValues.of(client, baggage, null, null, null, inherited, false));
     } catch (IndexOutOfBoundsException e) {
       throw new IllegalArgumentException("the header is truncated", e);
+    } catch (LinkProtocolException e) {
+      throw new IllegalArgumentException("the baggage is invalid: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Writes the last fields of the header. Fields are identified by their position, so an absent
-   * value may be omitted only if no other follows it.
+   * Writes the inherited values. Fields are identified by their position, so an absent value may be
+   * omitted only if no other follows it.
    */
-  private static void writeInherited(ByteBuf out, InheritedValues inherited) {
+  private static void writeInherited(ByteBuf out, InheritedValues inherited, boolean moreFields) {
     if (inherited.requestId() != null) {
       writeText(out, inherited.requestId());
+    } else if (moreFields) {
+      writeText(out, NO_REQUEST_ID);
     }
   }
 

@@ -58,6 +58,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
   private long pings;
   private LinkFailure failure = LinkFailure.BROKEN;
   private boolean peerReportsDelivery;
+  private boolean peerReadsFullBaggage;
   private @Nullable String closeDetail;
   private @Nullable CloseReason peerCloseReason;
 
@@ -178,7 +179,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     }
     long micros = Math.max(1, (call.deadlineNanos() - nowNanos) / 1000);
     ByteBuf out = outbox.nextFrameBuffer();
-    CallValueFrames.write(writer, out, call.values());
+    CallValueFrames.write(writer, out, call.values(), peerReadsFullBaggage);
     int start = CallFrame.begin(writer, out, call, operation, caller, micros);
     writePayload(call, payload, out, start);
     Flow.Publisher<ByteBuf> argument = call.argument();
@@ -341,6 +342,7 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     writer.setVersion(welcome.version());
     shares = new ConnectionShares(welcome, context);
     peerReportsDelivery = welcome.reportsDelivery();
+    peerReadsFullBaggage = welcome.readsFullBaggage();
     credits.init(welcome.calls(), welcome.bytes());
     maxPayloadBytes = Math.min(maxPayloadBytes, welcome.maxPayloadBytes());
     silenceDetector =

@@ -320,6 +320,7 @@ final class ServerConnection implements Connection, ConnectionMonitor.Monitored,
             limits.creditCalls(),
             limits.creditBytes(),
             limits.maxPayloadBytes(),
+            true,
             true));
     if (renewalPending) {
       writer.renew(outbox.nextFrameBuffer());

@@ -37,7 +37,8 @@ class OrderedCallTest {
       TestCall call = send(socket);
       try (RawPeer peer = RawPeer.accept(socket)) {
         peer.expect(FrameType.HELLO);
-        peer.send((writer, out) -> writer.welcome(out, new Welcome(1, 100, 1000, 1000, true)));
+        peer.send(
+            (writer, out) -> writer.welcome(out, new Welcome(1, 100, 1000, 1000, true, true)));
         peer.expect(FrameType.ORDERED);
         long id = peer.expect(FrameType.CALL).readLong();
         assertThat(call.isDelivered()).isFalse();

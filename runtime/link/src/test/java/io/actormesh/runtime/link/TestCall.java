@@ -117,6 +117,11 @@ public final class TestCall extends OutboundCall {
     return this;
   }
 
+  TestCall with(Baggage values) {
+    baggage = values;
+    return this;
+  }
+
   TestCall from(String name) {
     caller = name;
     return this;

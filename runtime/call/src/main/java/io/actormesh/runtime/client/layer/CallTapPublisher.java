@@ -64,7 +64,7 @@ final class CallTapPublisher {
         report.queuedMicros(),
         report.servedMicros(),
         call.trace == null ? "" : call.trace.traceId(),
-        call.baggage.toMap(),
+        call.baggage.redacted(),
         open.body(() -> serializeOrDescribe(() -> json.message(call))),
         reply == null
             ? ""

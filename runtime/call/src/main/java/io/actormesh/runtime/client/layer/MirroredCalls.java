@@ -3,6 +3,7 @@ package io.actormesh.runtime.client.layer;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.router.traffic.MirrorRule;
+import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.Call;
@@ -128,7 +129,7 @@ final class MirroredCalls {
       copy.given = call.given;
       path.start(copy);
     } catch (RuntimeException e) {
-      // Sending can fail if the baggage has no room for the mirror header, or if the message was
+      // Sending can fail if the baggage has reached its size limit, or if the message was
       // mutated after the original call.
       serviceStats.recordFailure(
           summarize(call, "", rule), "failed to send the mirrored call: " + e);
@@ -150,7 +151,7 @@ final class MirroredCalls {
         // to the original identity.
         caller.hashCode(),
         call.route,
-        call.baggage.with(MirrorRule.HEADER, rule.to()),
+        Baggage.of(Map.of(MirrorRule.HEADER, rule.to())).over(call.baggage),
         null,
         0,
         null,

@@ -37,6 +37,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   boolean behindHotKey;
 
   private final int payloadBytes;
+  private final int baggageSize;
   private @Nullable InboundLimitedCall limitedCall;
 
   /**
@@ -50,6 +51,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.binding = binding;
     this.instance = instance;
     this.payloadBytes = inbound.payloadBytes();
+    this.baggageSize = inbound.values().baggage().size();
     this.promised = binding.oneWay() && !instance.acceptsOnDelivery() && !ordered();
   }
 
@@ -86,7 +88,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   /** Returns the size that this call is charged in the memory budget. */
   long memoryBytes() {
-    return Math.max(MIN_MEMORY_BYTES, inbound.messageBytes());
+    return Math.max(MIN_MEMORY_BYTES, (long) inbound.messageBytes() + baggageSize);
   }
 
   void releaseQueueCapacity() {

@@ -101,7 +101,7 @@ final class InboundLimitedCall implements LimitedCall {
 
   @Override
   public @Nullable String header(String name) {
-    return inbound.values().baggage().get(name);
+    return inbound.values().baggage().forRule(name);
   }
 
   @Override

@@ -14,7 +14,7 @@ public final class BaggageFrame {
 
   public static void write(FrameWriter writer, ByteBuf out, Baggage baggage) {
     int start = writer.begin(out, FrameType.BAGGAGE, FrameType.OPTIONAL);
-    Map<String, String> values = baggage.toMap();
+    Map<String, String> values = BasicBaggage.entries(baggage);
     FrameFields.writeVarint(out, values.size());
     for (Map.Entry<String, String> entry : values.entrySet()) {
       FrameFields.writeText(out, entry.getKey());
@@ -32,7 +32,8 @@ public final class BaggageFrame {
     try {
       Baggage baggage = Baggage.EMPTY;
       for (int i = 0; i < size; i++) {
-        baggage = baggage.with(FrameFields.readText(in), FrameFields.readText(in));
+        baggage =
+            BasicBaggage.withReceived(baggage, FrameFields.readText(in), FrameFields.readText(in));
       }
       return baggage;
     } catch (IllegalArgumentException invalid) {

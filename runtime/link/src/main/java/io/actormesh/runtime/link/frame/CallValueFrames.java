@@ -20,9 +20,16 @@ public final class CallValueFrames {
   private InheritedValues inherited = InheritedValues.NONE;
   private boolean ordered;
 
-  /** Writes one frame for each value that is present. */
-  public static void write(FrameWriter writer, ByteBuf out, CallValues values) {
-    if (!values.baggage().isEmpty()) {
+  /**
+   * Writes one frame for each value that is present.
+   *
+   * @param fullBaggage whether the peer reads FULL_BAGGAGE frames
+   */
+  public static void write(
+      FrameWriter writer, ByteBuf out, CallValues values, boolean fullBaggage) {
+    if (fullBaggage && !values.baggage().isBasic()) {
+      FullBaggageFrame.write(writer, out, values.baggage());
+    } else if (!values.baggage().isEmpty()) {
       BaggageFrame.write(writer, out, values.baggage());
     }
     if (values.client() != 0) {
@@ -50,6 +57,7 @@ public final class CallValueFrames {
   public boolean tryRead(int type, ByteBuf body) {
     switch (type) {
       case FrameType.BAGGAGE -> baggage = BaggageFrame.read(body);
+      case FrameType.FULL_BAGGAGE -> baggage = FullBaggageFrame.read(body);
       case FrameType.CLIENT -> client = body.readInt();
       case FrameType.ENTITY_KEY -> entityKey = EntityKeyFrame.read(body);
       case FrameType.IDEMPOTENCY_KEY -> idempotencyKey = IdempotencyKeyFrame.read(body);

@@ -88,6 +88,9 @@ public final class FrameType {
   /** Carries the failure to report if a running call exceeds its deadline. Always optional. */
   public static final int TIMEOUT_CAUSE = 23;
 
+  /** Carries baggage that does not fit into a BAGGAGE frame. Always optional. */
+  public static final int FULL_BAGGAGE = 24;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 

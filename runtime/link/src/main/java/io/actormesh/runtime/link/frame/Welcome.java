@@ -10,9 +10,16 @@ import io.netty.buffer.ByteBuf;
  * @param bytes the initial flow control credit in payload bytes
  * @param maxPayloadBytes the maximum payload size that the server accepts
  * @param reportsDelivery whether the server sends DELIVERED frames; earlier releases omit the field
+ * @param readsFullBaggage whether the server reads FULL_BAGGAGE frames; earlier releases omit the
+ *     field
  */
 public record Welcome(
-    int version, long calls, long bytes, int maxPayloadBytes, boolean reportsDelivery) {
+    int version,
+    long calls,
+    long bytes,
+    int maxPayloadBytes,
+    boolean reportsDelivery,
+    boolean readsFullBaggage) {
 
   void write(ByteBuf out) {
     out.writeByte(version);
@@ -20,6 +27,7 @@ public record Welcome(
     FrameFields.writeVarint(out, bytes);
     FrameFields.writeVarint(out, maxPayloadBytes);
     out.writeBoolean(reportsDelivery);
+    out.writeBoolean(readsFullBaggage);
   }
 
   public static Welcome read(ByteBuf in) {
@@ -28,6 +36,7 @@ public record Welcome(
         FrameFields.readInt(in, Integer.MAX_VALUE, "calls"),
         FrameFields.readVarint(in),
         FrameFields.readInt(in, Integer.MAX_VALUE, "maxPayloadBytes"),
+        in.isReadable() && in.readBoolean(),
         in.isReadable() && in.readBoolean());
   }
 }

@@ -1,0 +1,50 @@
+package io.actormesh.runtime.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.router.HeaderDigest;
+import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.InheritedValues;
+import io.actormesh.runtime.call.Priority;
+import io.actormesh.runtime.call.RuleHeader;
+import io.actormesh.runtime.link.CallValues;
+import io.actormesh.runtime.link.OperationKey;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the header of a call between clusters. */
+class ClusterCallTest {
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "request-1")
+  void carriesLongEntriesAndRuleHeaders(@Nullable String requestId) {
+    Baggage baggage =
+        Baggage.of(Map.of("token", "t".repeat(700)))
+            .withRuleHeaders(
+                Map.of(
+                    "x-tier", new RuleHeader("gold", false),
+                    "cookie", new RuleHeader(HeaderDigest.of("secret"), true)));
+    ClusterCall call =
+        new ClusterCall(
+            new OperationKey("depot", "locate", "cbor", "", false),
+            "orders",
+            Duration.ofSeconds(1),
+            Priority.NORMAL,
+            1,
+            null,
+            null,
+            CallValues.of(0, baggage, null, null, null, new InheritedValues(requestId), false));
+
+    ByteBuf body = Unpooled.wrappedBuffer(call.encode(Unpooled.wrappedBuffer(new byte[] {7})));
+
+    assertThat(ClusterCall.decode(body)).isEqualTo(call);
+    assertThat(body.readByte()).isEqualTo((byte) 7);
+  }
+}
