@@ -58,7 +58,7 @@ final class ApplicationRequestHandler {
 
   /** Returns a function that creates the request's scope for a given deadline. */
   private ApplicationExchange.Scopes scopes(RequestExchange exchange, @Nullable Priority priority) {
-    var baggage = BaggageHeaders.extract(exchange.head.baggageHeaders(), wiring.baggage().get());
+    var baggage = exchange.baggage(wiring.baggage().get());
     int flow = exchange.flow();
     return (deadlineNanos, awaited) ->
         new RequestScope(

@@ -4,7 +4,6 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.SessionPolicy;
 import java.time.InstantSource;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param ticker the time source for deadlines and latencies
  * @param clock the wall clock for checking the validity of certificates
  * @param random the source of trace IDs and request IDs; must be thread-safe
- * @param baggage supplies the current lowercase names of the request headers to propagate with
- *     calls
+ * @param baggage supplies the current names of the request headers to propagate with calls
  * @param sessions returns the sticky session policy for a service name
  * @param explainAuthorizer checks whether the value of an {@code X-Mesh-Explain} header authorizes
  *     the client to see routing explanations
@@ -40,7 +38,7 @@ public record IngressWiring(
     Ticker ticker,
     InstantSource clock,
     RandomGenerator random,
-    Supplier<Set<String>> baggage,
+    Supplier<PropagatedNames> baggage,
     Function<String, SessionPolicy> sessions,
     Function<String, CompletionStage<Boolean>> explainAuthorizer,
     @Nullable RequestRecords records) {}

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallOptions;
@@ -30,11 +31,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -243,13 +244,13 @@ public final class RequestExchange implements Claimant {
   /**
    * Returns the options for the request's call.
    *
-   * @param baggageNames the lowercase names of the headers to propagate
+   * @param baggageNames the names of the headers to propagate
    */
   CallOptions callOptions(
       @Nullable Duration deadline,
       @Nullable Priority priority,
       String callerName,
-      Set<String> baggageNames) {
+      PropagatedNames baggageNames) {
     report = record != null ? record.report : idempotencyKey == null ? null : new CallReport();
     return new CallOptions(
         deadline,
@@ -259,7 +260,7 @@ public final class RequestExchange implements Claimant {
         identity,
         flow(),
         routeLabel(),
-        BaggageHeaders.extract(head.baggageHeaders(), baggageNames),
+        baggage(baggageNames),
         session == null ? null : session.session(),
         true,
         report,
@@ -267,6 +268,23 @@ public final class RequestExchange implements Claimant {
         entityKey,
         idempotencyKey,
         head.requestId());
+  }
+
+  /** Returns the baggage of the request's calls. */
+  Baggage baggage(PropagatedNames names) {
+    List<HttpHeader> headers = head.baggageHeaders();
+    if (!names.rules().isEmpty()) {
+      // Pekko's header list contains neither the content type nor the authority of HTTP/2.
+      headers = new ArrayList<>(headers);
+      String contentType = client == null ? null : client.contentType();
+      if (contentType != null && names.rules().contains("content-type")) {
+        headers.add(RawHeader.create("content-type", contentType));
+      }
+      if (head.http2() && names.rules().contains("host")) {
+        headers.add(RawHeader.create("host", request.getUri().asScala().authority().toString()));
+      }
+    }
+    return BaggageHeaders.extract(headers, names);
   }
 
   /**

@@ -5,7 +5,6 @@ import io.actormesh.runtime.grpc.GrpcHeaders;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -66,7 +65,7 @@ public record RequestHead(
    * @param propagatedNames the lowercase names of the headers to propagate with the call
    */
   static RequestHead read(
-      HttpRequest request, RandomGenerator random, Set<String> propagatedNames) {
+      HttpRequest request, RandomGenerator random, PropagatedNames propagatedNames) {
     Parser parser = new Parser(propagatedNames);
     for (HttpHeader header : request.getHeaders()) {
       parser.accept(header);
@@ -93,12 +92,12 @@ public record RequestHead(
     private @Nullable String encoding;
     private boolean expectsContinue;
     private boolean webSocket;
-    private final Set<String> propagatedNames;
+    private final PropagatedNames propagatedNames;
     private List<HttpHeader> baggageHeaders = List.of();
     private int count;
     private int bytes;
 
-    Parser(Set<String> propagatedNames) {
+    Parser(PropagatedNames propagatedNames) {
       this.propagatedNames = propagatedNames;
     }
 

@@ -3,10 +3,13 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.actormesh.router.HeaderDigest;
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.RuleHeader;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -14,7 +17,11 @@ import org.junit.jupiter.api.Test;
 
 class BaggageHeadersTest {
 
-  private static final Set<String> PROPAGATED_KEYS = Set.of("x-tenant", "x-canary");
+  private static final PropagatedNames PROPAGATED_KEYS =
+      new PropagatedNames(
+          Set.of("x-tenant", "x-canary"),
+          Set.of("x-tier", "authorization", "x-key", "mesh-fault", "mesh-mirror"),
+          "x-key");
 
   @Test
   void extractsOnlyConfiguredHeaders() {
@@ -41,6 +48,48 @@ class BaggageHeadersTest {
     assertThatExceptionOfType(InvalidRequestException.class)
         .isThrownBy(() -> extract("baggage: x-tenant=%zz"));
     assertThat(extract("baggage: other=%zz")).isSameAs(Baggage.EMPTY);
+  }
+
+  @Test
+  void ruleHeaderIsReadableByNameButIsNoEntry() {
+    Baggage baggage = extract("X-Tier: trial", "X-Tier: gold", "baggage: x-tier=no,x-tenant=acme");
+
+    assertThat(baggage.get("x-tier")).isEqualTo("gold");
+    assertThat(baggage.toMap()).isEqualTo(Map.of("x-tenant", "acme"));
+  }
+
+  @Test
+  void ruleHeaderThatIsNoValidValueBecomesDigest() {
+    for (String value : List.of("x".repeat(257), "a\tb", HeaderDigest.of("gold"))) {
+      Baggage baggage = extract("X-Tier: " + value);
+      assertThat(baggage.forRule("x-tier")).isEqualTo(HeaderDigest.of(value));
+      assertThat(baggage.get("x-tier")).isNull();
+    }
+    assertThat(extract("baggage: x-tier=%zz").forRule("x-tier")).isEqualTo("%zz");
+  }
+
+  @Test
+  void credentialsAreOnlyPropagatedAsDigests() {
+    RuleHeader digest = new RuleHeader(HeaderDigest.of("secret"), true);
+    assertThat(extract("Authorization: secret", "X-Key: secret").ruleHeaders())
+        .isEqualTo(Map.of("authorization", digest, "x-key", digest));
+    assertThat(extract("Authorization: ").forRule("authorization")).isEmpty();
+  }
+
+  @Test
+  void ruleDoesNotEnableHeadersThatAffectEveryService() {
+    assertThat(extract("Mesh-Fault: invalid", "Mesh-Mirror: canary")).isSameAs(Baggage.EMPTY);
+  }
+
+  @Test
+  void ruleOnBaggageHeaderDoesNotHideItsEntries() {
+    Baggage baggage =
+        BaggageHeaders.extract(
+            List.of(RawHeader.create("baggage", "x-tenant=acme")),
+            new PropagatedNames(Set.of("x-tenant"), Set.of("baggage"), ""));
+
+    assertThat(baggage.get("x-tenant")).isEqualTo("acme");
+    assertThat(baggage.forRule("baggage")).isEqualTo("x-tenant=acme");
   }
 
   private static Baggage extract(String... headers) {

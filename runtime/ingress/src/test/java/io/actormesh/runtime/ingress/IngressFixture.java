@@ -86,7 +86,7 @@ public final class IngressFixture implements AutoCloseable {
             Ticker.system(),
             InstantSource.system(),
             (RandomGenerator) () -> ThreadLocalRandom.current().nextLong(),
-            () -> Set.of("x-tenant"),
+            () -> new PropagatedNames(Set.of("x-tenant"), Set.of(), ""),
             any -> SessionPolicy.NONE,
             authorization ->
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),

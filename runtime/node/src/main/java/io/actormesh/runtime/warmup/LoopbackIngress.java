@@ -8,13 +8,13 @@ import io.actormesh.runtime.ingress.Ingress;
 import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.ingress.PropagatedNames;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.policy.SessionPolicy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -46,7 +46,7 @@ final class LoopbackIngress {
             localNode.timers(),
             InstantSource.system(),
             localNode.random(),
-            Set::of,
+            () -> PropagatedNames.NONE,
             service -> SessionPolicy.NONE,
             ignored -> CompletableFuture.completedStage(false),
             null);
