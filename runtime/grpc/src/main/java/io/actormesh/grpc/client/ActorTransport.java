@@ -2,6 +2,7 @@ package io.actormesh.grpc.client;
 
 import io.actormesh.grpc.schema.MethodSchema;
 import io.actormesh.grpc.schema.ServiceSchema;
+import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.Operation;
@@ -61,7 +62,7 @@ final class ActorTransport<C> implements StubTransport {
           operation.withArgument(
               message, stream.map(bytes -> method.decodeElement(bytes, 0, bytes.length)));
     }
-    CompletableFuture<Object> reply = client(request).call(operation, message, CallOptions.DEFAULT);
+    CompletableFuture<Object> reply = call(operation, message, request);
     request.trailers().accept(() -> trailers(reply));
     AtomicBoolean claimed = new AtomicBoolean();
     return Source.completionStage(reply)
@@ -99,18 +100,32 @@ final class ActorTransport<C> implements StubTransport {
     }
   }
 
-  private ServiceClient<C> client(StubTransport.Request request) {
+  private CompletableFuture<Object> call(
+      Operation<C> operation, C message, StubTransport.Request request) {
     ServiceClient<C> client =
         request.deadline() == null ? service : service.withDeadline(request.deadline());
+    Map<String, String> entries = new HashMap<>();
     for (var entry : request.metadata().entrySet()) {
       String value = String.join(",", entry.getValue());
-      client =
-          switch (entry.getKey()) {
-            case ServiceSchema.KEY_METADATA -> client.forKey(value);
-            case "idempotency-key" -> client.withIdempotencyKey(value);
-            default -> client.withHeader(entry.getKey(), value);
-          };
+      switch (entry.getKey()) {
+        case ServiceSchema.KEY_METADATA -> client = client.forKey(value);
+        case "idempotency-key" -> client = client.withIdempotencyKey(value);
+        default -> entries.put(entry.getKey(), value);
+      }
     }
-    return client;
+    return client.call(operation, message, options(entries));
+  }
+
+  private static CallOptions options(Map<String, String> metadata) {
+    if (metadata.isEmpty()) {
+      return CallOptions.DEFAULT;
+    }
+    try {
+      return new CallOptions(
+          null, null, null, null, null, 0, null, Baggage.of(metadata), null, false, null);
+    } catch (IllegalArgumentException e) {
+      throw GrpcException.of(
+          GrpcCode.RESOURCE_EXHAUSTED, "The metadata is too large: " + e.getMessage());
+    }
   }
 }
