@@ -40,6 +40,7 @@ final class PostgresWarnings implements Extension {
       };
 
   private final Map<String, String> privileges = new ConcurrentSkipListMap<>();
+  private final LockHolders lockHolders = new LockHolders();
 
   private PostgresWarnings() {}
 
@@ -78,6 +79,7 @@ final class PostgresWarnings implements Extension {
               + " prevents the removal of acknowledged events, which slows down consumers. End it,"
               + " or set idle_in_transaction_session_timeout.");
     }
+    warnings.addAll(lockHolders.warnings(connection));
     return warnings;
   }
 }

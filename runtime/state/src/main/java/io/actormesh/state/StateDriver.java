@@ -9,15 +9,16 @@ import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JDBC driver that delegates to the real driver and reads the password file for every new
- * connection. It is implemented as a driver because the JDBC plugin's connection pool offers no
- * other hook. It accepts only the URLs that {@link #wrap} returns, so it never handles the
- * application's connections.
+ * A JDBC driver that delegates to the real driver. For every new connection, it reads the password
+ * file and sets the {@link PostgresSession#withLimits limits} of PostgreSQL. It is implemented as a
+ * driver because the JDBC plugin's connection pool offers no other hook. It accepts only the URLs
+ * that {@link #wrap} returns, so it never handles the application's connections.
  */
 public final class StateDriver implements Driver {
 
@@ -55,7 +56,10 @@ public final class StateDriver implements Driver {
     if (properties.remove(PASSWORD_FILE) instanceof String file) {
       properties.setProperty("password", readPassword(Path.of(file)));
     }
-    return DriverManager.getConnection(url, properties);
+    Connection connection = DriverManager.getConnection(url, properties);
+    return Database.of(url).equals(Optional.of(Database.POSTGRESQL))
+        ? PostgresSession.withLimits(connection)
+        : connection;
   }
 
   private static String readPassword(Path file) throws SQLException {

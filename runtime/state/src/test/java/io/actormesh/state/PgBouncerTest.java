@@ -2,7 +2,6 @@ package io.actormesh.state;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.state.EventSource;
@@ -10,12 +9,7 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.state.Cart.AddItem;
 import io.actormesh.state.Cart.Contents;
-import io.actormesh.test.InstalledServers;
-import io.actormesh.test.Prerequisites;
-import io.actormesh.test.UnusedPorts;
 import io.actormesh.testkit.MeshCluster;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -24,11 +18,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class PgBouncerTest {
 
-  private static final Path PAGE = Path.of("../../docs/operations/databases.md");
   private static final int CARTS = 10;
 
   /**
@@ -52,27 +42,15 @@ class PgBouncerTest {
 
   @Test
   void allEventsAreStoredAndConsumedWithTransactionPooling() throws Exception {
-    Optional<Path> program = InstalledServers.findExecutable("pgbouncer", "pgbouncer/usr/sbin");
-    Prerequisites.require(program.isPresent(), "PgBouncer");
     try (PostgresServer database = PostgresServer.start()) {
-      database.execute(fromPage("```sql\n(ALTER ROLE [^`]+)```"));
-      int port = UnusedPorts.next();
-      String url =
-          "jdbc:postgresql://127.0.0.1:" + port + "/postgres" + fromPage("`(\\?prepare[^`]+)`");
-      Process pool = start(program.orElseThrow(), port, database);
-      try {
-        await()
-            .atMost(30, SECONDS)
-            .ignoreExceptions()
-            .until(() -> statementTimeout(url).equals("8s"));
-        try (ConsumerFixture db = new ConsumerFixture(url)) {
-          RegisteredConsumer consumer =
-              db.register("mail", new EventSource("cart", "cart|", 64), true);
-          addToAll(url);
-          acknowledgeAll(db, consumer);
-        }
-      } finally {
-        pool.destroyForcibly().waitFor(10, SECONDS);
+      database.execute(DatabasesPage.find("```sql\n(ALTER ROLE [^`]+)```"));
+      try (PgBouncer pool = PgBouncer.start(database, folder, 3);
+          ConsumerFixture db = new ConsumerFixture(pool.url())) {
+        assertThat(statementTimeout(pool.url())).isEqualTo("8s");
+        RegisteredConsumer consumer =
+            db.register("mail", new EventSource("cart", "cart|", 64), true);
+        addToAll(pool.url());
+        acknowledgeAll(db, consumer);
       }
 
       assertThat(database.count("event_journal where not deleted")).isEqualTo(CARTS * ROUNDS);
@@ -91,39 +69,6 @@ class PgBouncerTest {
               (transaction, keys) -> assertThat(keys).containsExactly(key));
     }
     assertThat(db.keys(consumer)).isEmpty();
-  }
-
-  private static String fromPage(String pattern) throws IOException {
-    Matcher found = Pattern.compile(pattern).matcher(Files.readString(PAGE));
-    assertThat(found.find()).as("%s contains %s", PAGE, pattern).isTrue();
-    return found.group(1);
-  }
-
-  /** Starts PgBouncer with a pool that is smaller than the node's connection pool. */
-  private Process start(Path program, int port, PostgresServer database) throws IOException {
-    List<String> lines =
-        new ArrayList<>(
-            List.of(
-                "[databases]",
-                "postgres = host=127.0.0.1 user=shop port=" + database.port(),
-                "[pgbouncer]",
-                "listen_addr = 127.0.0.1",
-                "listen_port = " + port,
-                "unix_socket_dir =",
-                "auth_type = any",
-                "pool_mode = transaction",
-                "default_pool_size = 3"));
-    if (System.getProperty("user.name").equals("root")) {
-      // PgBouncer refuses to run as root.
-      lines.add("user = nobody");
-    }
-    Path settings = Files.write(folder.resolve("pgbouncer.ini"), lines);
-    ProcessBuilder builder =
-        new ProcessBuilder(program.toString(), settings.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("log").toFile());
-    InstalledServers.addLibraries(builder, program);
-    return builder.start();
   }
 
   private static String statementTimeout(String url) throws SQLException {

@@ -198,7 +198,7 @@ class PostgresJournalTest {
             .toList();
 
     try (Connection connection = DriverManager.getConnection(database.url(), "shop", "")) {
-      Jdbc.update(connection, PostgresSession.INIT_SQL);
+      Jdbc.execute(connection, PostgresSession.INIT_SQL);
       connection.setAutoCommit(false);
       table.insert(connection, events);
 

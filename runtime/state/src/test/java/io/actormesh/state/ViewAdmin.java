@@ -1,5 +1,8 @@
 package io.actormesh.state;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.view.View;
 import io.actormesh.testkit.MeshCluster;
@@ -11,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.jdbc.db.SlickExtension;
@@ -45,6 +49,18 @@ final class ViewAdmin {
   static int retire(MeshNode node, View<?> view) {
     String name = URLEncoder.encode(view.table().consumer(), StandardCharsets.UTF_8);
     return send(node, "POST", "/mesh/v1/consumers/" + name + "/retire").statusCode();
+  }
+
+  /** Waits for a warning of the readiness probe, and returns the SQL that it tells users to run. */
+  static String awaitFix(MeshCluster mesh, String... parts) {
+    String body =
+        await()
+            .atMost(60, SECONDS)
+            .until(
+                () -> get(mesh.node(0), "/health/ready"),
+                text -> Arrays.stream(parts).allMatch(text::contains));
+    int start = body.indexOf("run: ", body.indexOf(parts[0])) + "run: ".length();
+    return body.substring(start, body.indexOf('"', start));
   }
 
   static String get(MeshNode node, String path) {

@@ -46,7 +46,7 @@ class ViewScanCostTest {
   void onPostgres() throws Exception {
     try (PostgresDatabase postgres = PostgresDatabase.create();
         Connection connection = Sql.connect(postgres.url())) {
-      Jdbc.update(connection, PostgresSession.INIT_SQL);
+      Jdbc.execute(connection, PostgresSession.INIT_SQL);
       assertFewRowsAreRead(
           connection,
           Database.POSTGRESQL,

@@ -1,0 +1,67 @@
+package io.actormesh.state;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+
+import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Prerequisites;
+import io.actormesh.test.UnusedPorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A real PgBouncer in transaction mode, with the documented settings. */
+record PgBouncer(Process process, String url) implements AutoCloseable {
+
+  /** Starts PgBouncer and waits until it accepts connections, or skips the test without it. */
+  static PgBouncer start(PostgresDatabase database, Path folder, int poolSize) throws IOException {
+    Optional<Path> program = InstalledServers.findExecutable("pgbouncer", "pgbouncer/usr/sbin");
+    Prerequisites.require(program.isPresent(), "PgBouncer");
+    int serverPort = URI.create(database.url().substring("jdbc:".length())).getPort();
+    int port = UnusedPorts.next();
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "[databases]",
+                database.name() + " = host=127.0.0.1 user=shop port=" + serverPort,
+                "[pgbouncer]",
+                "listen_addr = 127.0.0.1",
+                "listen_port = " + port,
+                "unix_socket_dir =",
+                "auth_type = any",
+                "pool_mode = transaction",
+                "default_pool_size = " + poolSize,
+                DatabasesPage.find("```ini\n([^`]+)```")));
+    if (System.getProperty("user.name").equals("root")) {
+      // PgBouncer refuses to run as root.
+      lines.add("user = nobody");
+    }
+    Path settings = Files.write(folder.resolve("pgbouncer.ini"), lines);
+    ProcessBuilder builder =
+        new ProcessBuilder(program.orElseThrow().toString(), settings.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("log").toFile());
+    InstalledServers.addLibraries(builder, program.orElseThrow());
+    String url =
+        ("jdbc:postgresql://127.0.0.1:" + port + "/" + database.name())
+            + DatabasesPage.find("`(\\?prepare[^`]+)`");
+    PgBouncer started = new PgBouncer(builder.start(), url);
+    try {
+      await().atMost(30, SECONDS).ignoreExceptions().until(() -> Sql.count(url, "pg_class") > 0);
+      return started;
+    } catch (RuntimeException failed) {
+      started.close();
+      throw failed;
+    }
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+    await().atMost(30, SECONDS).until(() -> !process.isAlive());
+  }
+}
