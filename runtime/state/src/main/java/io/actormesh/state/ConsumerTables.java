@@ -154,7 +154,8 @@ final class ConsumerTables {
               + " is missing or disabled, so consumers may have missed events. Run "
               + script()
               + ". To deliver the missed events, retire each consumer and register it from the"
-              + " beginning";
+              + " beginning. If a restore has removed the triggers, restore the backup into an"
+              + " empty database instead";
       if (!alreadyLogged) {
         LOG.error("{}", message);
       }

@@ -36,6 +36,7 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final Registrar registrar;
   private final Redeliveries redeliveries;
   private final PostgresWarnings warnings;
+  private final PositionCheck positions;
   private final PendingKeys keys;
   private final PendingEvents events;
   private final Acknowledgements acknowledgements;
@@ -44,7 +45,11 @@ final class JdbcConsumerStore implements ConsumerStore {
   private final CommitListeners listeners;
 
   JdbcConsumerStore(
-      ActorSystem system, Database database, DataSource pool, StateSettings settings) {
+      ActorSystem system,
+      Database database,
+      DataSource pool,
+      StateSettings settings,
+      PositionCheck positions) {
     InstantSource clock = InstantSource.system();
     SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
     OpenWriters writers = new OpenWriters(database, journal);
@@ -57,6 +62,7 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.acknowledgements = new Acknowledgements(database, journal);
     this.redeliveries = new Redeliveries(journal);
     this.warnings = PostgresWarnings.of(system);
+    this.positions = positions;
     this.backlogs = new Backlogs(clock);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
     this.listeners = CommitListeners.of(system);
@@ -72,7 +78,11 @@ final class JdbcConsumerStore implements ConsumerStore {
     return run(
         connection -> {
           tables.ensure(connection);
-          return registrar.register(connection, registration);
+          RegisteredConsumer consumer = registrar.register(connection, registration);
+          if (consumer.active()) {
+            positions.watch(consumer);
+          }
+          return consumer;
         });
   }
 

@@ -14,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -40,6 +41,7 @@ final class JdbcStateDatabase implements StateDatabase {
   private final SqlTemplate journal;
   private final ConsumerErasure consumerErasure;
   private final CommitListeners listeners;
+  private final PositionCheck positions;
   private final ConsumerStore consumers;
   private final ViewStore views;
   private final boolean meshJournal;
@@ -63,9 +65,12 @@ final class JdbcStateDatabase implements StateDatabase {
     this.consumerErasure =
         new ConsumerErasure(new ConsumerTables(database, journal, settings), journal);
     this.listeners = CommitListeners.of(system.classicSystem());
-    this.consumers = new JdbcConsumerStore(system.classicSystem(), database, pool, settings);
+    this.positions = new PositionCheck(database, journal);
+    this.consumers =
+        new JdbcConsumerStore(system.classicSystem(), database, pool, settings, positions);
     this.views =
-        new JdbcViewStore(system.classicSystem(), pool, database, settings, tables, journal);
+        new JdbcViewStore(
+            system.classicSystem(), pool, database, settings, tables, journal, positions);
     this.meshJournal = usesMeshJournal(config);
   }
 
@@ -163,6 +168,12 @@ final class JdbcStateDatabase implements StateDatabase {
 
   @Override
   public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(serverWarnings());
+    warnings.addAll(run(positions::warnings));
+    return warnings;
+  }
+
+  private List<String> serverWarnings() {
     if (database == Database.H2) {
       return run(connection -> checkH2(connection.getMetaData().getDatabaseProductVersion()));
     }

@@ -1,6 +1,7 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.view.RowChange;
 import io.actormesh.runtime.state.view.RowContent;
@@ -49,6 +50,7 @@ final class JdbcViewStore implements ViewStore {
   private final String firstEventSql;
   private final Serialization serialization;
   private final PostgresWarnings warnings;
+  private final PositionCheck positions;
 
   JdbcViewStore(
       ActorSystem system,
@@ -56,7 +58,8 @@ final class JdbcViewStore implements ViewStore {
       Database database,
       StateSettings settings,
       Tables tables,
-      SqlTemplate journal) {
+      SqlTemplate journal,
+      PositionCheck positions) {
     this.pool = pool;
     this.settings = settings;
     this.schema = new ViewSchema(database);
@@ -70,6 +73,7 @@ final class JdbcViewStore implements ViewStore {
     this.firstEventSql = journal.expand(FIRST_EVENT);
     this.serialization = SerializationExtension.get(system);
     this.warnings = PostgresWarnings.of(system);
+    this.positions = positions;
   }
 
   @Override
@@ -107,6 +111,21 @@ final class JdbcViewStore implements ViewStore {
                 sql,
                 JdbcViewStore::toRow,
                 connection.createArrayOf("varchar", keys.toArray())));
+  }
+
+  @Override
+  public Overlap checkOverlap(ViewTable table, RegisteredConsumer consumer, ViewRow row) {
+    Positions rows = positions.viewRows(consumer);
+    if (!run(connection -> rows.isAhead(connection, row.key()))) {
+      return Overlap.APPLIED;
+    }
+    String id = consumer.source().persistenceId(row.key());
+    if (table.fromSnapshots()
+        && run(connection -> Jdbc.exists(connection, snapshotSql, id, row.sequenceNumber()))) {
+      return Overlap.COVERED_BY_SNAPSHOT;
+    }
+    positions.onRowAhead(consumer, row.key());
+    throw new IllegalStateException(rows.describe());
   }
 
   @Override

@@ -129,6 +129,13 @@ final class PostgresInstallation {
     awaitSuccess(folder, command);
   }
 
+  /** Runs shell commands as the user {@code shop} of a server, and asserts that all succeed. */
+  void runScript(Path folder, int port, String script) throws IOException, InterruptedException {
+    String environment =
+        "export PATH=\"$0:$PATH\" PGHOST=127.0.0.1 PGUSER=shop PGPORT=" + port + "\n";
+    awaitSuccess(folder, List.of("sh", "-ec", environment + script, bin.toString()));
+  }
+
   /** Starts the server of a folder, and returns the process to pass to {@link #stop}. */
   Process startServer(Path folder, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", SUPERVISOR, root.toString()));

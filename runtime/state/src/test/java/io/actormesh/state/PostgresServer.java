@@ -91,6 +91,11 @@ public final class PostgresServer implements PostgresDatabase {
     return "--dbname=" + database.url().replace("jdbc:postgresql://", "postgresql://shop@");
   }
 
+  /** Runs shell commands, whose PostgreSQL programs connect to this server. */
+  void runScript(String script) throws IOException, InterruptedException {
+    installation.runScript(folder, port, script);
+  }
+
   /** Requires password authentication for the given user. */
   void requirePassword(String user) throws IOException, SQLException {
     Path rules = folder.resolve("data/pg_hba.conf");

@@ -62,6 +62,10 @@ class ViewRedeliveryTest {
                     default -> Optional.of(new Log(row.map(Log::text).orElse("") + event.value()));
                   });
 
+  private static final ConsumerRegistration REGISTRATION =
+      new ConsumerRegistration(
+          VIEW.table().consumer(), SOURCE, true, Optional.of(ViewStore.derivedTable(VIEW.table())));
+
   private final List<LocalViews> nodes = new ArrayList<>();
   private final List<EventProcessor> writers = new ArrayList<>();
   private ConsumerFixture fixture;
@@ -78,13 +82,7 @@ class ViewRedeliveryTest {
     fixture = new ConsumerFixture(startDatabase());
     startNode();
     startNode();
-    consumer =
-        fixture.register(
-            new ConsumerRegistration(
-                VIEW.table().consumer(),
-                SOURCE,
-                true,
-                Optional.of(ViewStore.derivedTable(VIEW.table()))));
+    consumer = fixture.register(REGISTRATION);
   }
 
   /** Starts the views of a node without a delivery engine, so that the test delivers the events. */
@@ -201,6 +199,72 @@ class ViewRedeliveryTest {
     get(deliver(0, old));
     get(deliver(1, reused));
     assertThat(row("erased")).containsExactly("xyz@3");
+  }
+
+  /** Deletes events like a restore that does not replace the other tables. */
+  private void loseEvents(String key, long after) throws SQLException {
+    String lost = " WHERE persistence_id = 'item|" + key + "' AND sequence_number > " + after;
+    // The triggers retain pending events, unless their persistence ID has no consumer.
+    Sql.execute(fixture.url, "UPDATE event_journal SET persistence_id = 'lost|" + key + "'" + lost);
+  }
+
+  private List<String> warnings() {
+    return fixture.database.warnings().stream().filter(each -> each.contains("ahead")).toList();
+  }
+
+  @Test
+  void rowWithLostEventsIsReportedEvenAfterTheEntityHasPassedIt() throws Exception {
+    get(deliver(0, persist("restored", "a", "X", "Y", "Z")));
+    loseEvents("restored", 1);
+    List<StoredEvent> events = persist("restored", "b", "c", "d", "e");
+
+    assertThat(Stages.succeeds(deliver(0, events.subList(0, 1)))).isFalse();
+    assertThat(Stages.succeeds(deliver(0, events))).isFalse();
+
+    assertThat(row("restored")).containsExactly("aXYZ@4");
+    assertThat(warnings()).singleElement().asString().contains("ahead of the journal");
+
+    fixture.store().redeliver(consumer, "restored", 1);
+    get(deliver(0, fixture.pending(consumer, "restored")));
+    assertThat(row("restored")).containsExactly("abcde@5");
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void scanFindsARowAfterItsFirstPage() throws Exception {
+    String insert =
+        "INSERT INTO actormesh_view_logs_v1 (mesh_key, mesh_deleted, mesh_sequence_number) ";
+    Sql.execute(
+        fixture.url,
+        insert
+            + "SELECT 'scan' || n, TRUE, 0 FROM generate_series(1, "
+            + Positions.PAGE
+            + ") g(n)");
+    Sql.execute(fixture.url, insert + "VALUES ('scanned last', TRUE, 1)");
+    fixture.register(REGISTRATION);
+
+    assertThat(warnings()).isEmpty();
+    assertThat(warnings()).hasSize(1);
+
+    Sql.execute(fixture.url, "DELETE FROM actormesh_view_logs_v1 WHERE mesh_key LIKE 'scan%'");
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void lostPendingEventsAreReportedWithAFix() throws Exception {
+    persist("pending", "a", "X");
+    persist("pending", "Y");
+    loseEvents("pending", 1);
+    RegisteredConsumer restarted = fixture.register(REGISTRATION);
+
+    String warning = warnings().get(0);
+    assertThat(warning).contains("'view:logs:1' is ahead of the journal");
+    Sql.execute(fixture.url, warning.substring(warning.indexOf("DELETE")));
+
+    assertThat(warnings()).isEmpty();
+    persist("pending", "b");
+    persist("pending", "c");
+    assertThat(fixture.payloads(restarted, "pending")).containsExactly("a", "b", "c");
   }
 
   @Test

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * rules make each event count exactly once:
  *
  * <ul>
- *   <li>Events up to the row's sequence number are ignored.
+ *   <li>Events up to the row's sequence number are ignored. If the row is ahead of the journal,
+ *       they are new events, and the delivery fails instead.
  *   <li>A write requires the sequence number that the fold has read, so only one of two nodes
  *       succeeds.
  *   <li>A row commits together with the acknowledgement of its events, and only if they were still
@@ -87,13 +88,27 @@ record RowUpdates<R>(View<R> view, ViewState state) {
       return;
     }
     for (Delivery delivery : group) {
-      ViewRow row = stored.get(delivery.key());
-      Delivery rest = delivery.startingAt(row == null ? 1 : row.sequenceNumber() + 1);
-      if (rest.from() > rest.batch().last()) {
-        rest.succeed();
-      } else {
-        startFold(rest, row, onFolded);
+      try {
+        resume(delivery, stored.get(delivery.key()), onFolded);
+      } catch (RuntimeException | Error e) {
+        delivery.fail(e);
       }
+    }
+  }
+
+  /** Starts the fold of the events that a row does not contain yet. Blocks. */
+  private void resume(Delivery delivery, @Nullable ViewRow row, Consumer<Folded> onFolded) {
+    long position = row == null ? 0 : row.sequenceNumber();
+    boolean restart =
+        row != null
+            && position >= delivery.from()
+            && state.store().checkOverlap(view.table(), delivery.batch().registration(), row)
+                == ViewStore.Overlap.COVERED_BY_SNAPSHOT;
+    Delivery rest = restart ? delivery : delivery.startingAt(position + 1);
+    if (rest.from() > rest.batch().last()) {
+      rest.succeed();
+    } else {
+      startFold(rest, restart ? null : row, position, onFolded);
     }
   }
 
@@ -101,20 +116,17 @@ record RowUpdates<R>(View<R> view, ViewState state) {
    * Runs a fold on the consumer's pool, where the delivery timeout applies. A fold that throws or
    * never returns therefore delays only its own key.
    */
-  private void startFold(Delivery delivery, @Nullable ViewRow row, Consumer<Folded> onFolded) {
+  private void startFold(
+      Delivery delivery, @Nullable ViewRow row, long position, Consumer<Folded> onFolded) {
     Runnable task =
         () -> {
           try {
-            onFolded.accept(new Folded(delivery, fold(delivery, row)));
+            onFolded.accept(new Folded(delivery, fold(delivery, row, position)));
           } catch (Throwable e) {
             delivery.fail(e);
           }
         };
-    try {
-      delivery.batch().executor().execute(task);
-    } catch (RuntimeException | Error e) {
-      delivery.fail(e);
-    }
+    delivery.batch().executor().execute(task);
   }
 
   /**
@@ -149,10 +161,16 @@ record RowUpdates<R>(View<R> view, ViewState state) {
     }
   }
 
-  private RowChange fold(Delivery delivery, @Nullable ViewRow stored) {
+  /**
+   * Applies the events of a delivery.
+   *
+   * @param stored the row to continue, or null to start from a snapshot or without a row
+   * @param position the sequence number of the row in the table, or 0 if there is none
+   */
+  private RowChange fold(Delivery delivery, @Nullable ViewRow stored, long position) {
     ByteString encoded = stored == null ? null : stored.encoded();
     Optional<R> row = Optional.ofNullable(encoded).map(view.mapping()::decode);
-    long applied = delivery.from() - 1;
+    long applied = Math.max(delivery.from() - 1, position);
     if (stored == null && applied > 0 && view.table().fromSnapshots()) {
       Optional<ViewStore.Snapshot> snapshot =
           state.store().snapshotFor(delivery.batch().persistenceId(), applied);
@@ -168,7 +186,7 @@ record RowUpdates<R>(View<R> view, ViewState state) {
     }
     return new RowChange(
         delivery.key(),
-        stored == null ? 0 : stored.sequenceNumber(),
+        position,
         Math.max(applied, delivery.batch().last()),
         row.map(view.mapping()::encode).orElse(null));
   }

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.state.view;
 
 import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
+import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,6 +46,26 @@ public interface ViewStore {
 
   /** Returns the stored rows of the given keys, including the rows that a fold has deleted. */
   List<ViewRow> read(ViewTable table, List<String> keys);
+
+  /** The relation between a row and the delivered events up to its sequence number. */
+  enum Overlap {
+    /** The row contains the events, because an earlier delivery has applied them. */
+    APPLIED,
+
+    /**
+     * The events are still pending, and a snapshot covers them. The row either started from a
+     * snapshot or contains lost events. Starting from the latest snapshot is correct in both cases.
+     */
+    COVERED_BY_SNAPSHOT
+  }
+
+  /**
+   * Determines why a row has reached the sequence number of a delivered event.
+   *
+   * @throws IllegalStateException if the row contains events that the journal has lost; the message
+   *     includes the fix
+   */
+  Overlap checkOverlap(ViewTable table, RegisteredConsumer consumer, ViewRow row);
 
   /** Returns the rows that a scan selects, without the rows that a fold has deleted. */
   List<ViewRow> scan(ViewTable table, RowQuery query);
