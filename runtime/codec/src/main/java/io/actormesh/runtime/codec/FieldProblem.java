@@ -3,6 +3,7 @@ package io.actormesh.runtime.codec;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.UnknownSubclasses;
 import java.util.Locale;
 import java.util.Set;
 
@@ -48,7 +49,17 @@ public final class FieldProblem extends RuntimeException {
     return new FieldProblem(CodecException.Problem.NOT_SERIALIZABLE, problem);
   }
 
-  public static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
+  /**
+   * Returns an instance of a known class that is equivalent to a value of an unknown one.
+   *
+   * @throws FieldProblem if there is none
+   */
+  public static Object requireKnownSubtype(Object value, Set<Class<?>> known, Class<?> expected) {
+    return UnknownSubclasses.replace(value, known::contains)
+        .orElseThrow(() -> unknownSubtype(value.getClass(), expected));
+  }
+
+  private static FieldProblem unknownSubtype(Class<?> actual, Class<?> expected) {
     FieldProblem problem = describeUnknownSubtype(actual, expected);
     problem.valueFree = true;
     return problem;
@@ -59,12 +70,7 @@ public final class FieldProblem extends RuntimeException {
       return unwritable(
           actual.getSimpleName() + " is not a permitted subtype of " + expected.getSimpleName());
     }
-    return unwritable(
-        actual.getName()
-            + " is an unknown subtype of "
-            + expected.getSimpleName()
-            + "; list it with including(...) on the contract builder, or in storing(...) if it is"
-            + " stored");
+    return unwritable(UnknownSubclasses.describe(actual, expected));
   }
 
   /** Converts an exception that a library or a user's record threw during decoding. */

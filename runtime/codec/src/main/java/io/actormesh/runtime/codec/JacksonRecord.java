@@ -61,7 +61,8 @@ final class JacksonRecord extends JacksonValue {
   }
 
   @Override
-  void write(JsonGenerator out, Object record) throws IOException {
+  void write(JsonGenerator out, Object instance) throws IOException {
+    Object record = shape.instanceToWrite(instance);
     out.writeStartObject();
     @Nullable Object[] all = fields.hasNote() ? fields.valuesOf(record) : null;
     if (all != null) {

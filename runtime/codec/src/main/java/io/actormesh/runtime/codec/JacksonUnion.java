@@ -50,7 +50,8 @@ final class JacksonUnion extends JacksonValue {
   void write(JsonGenerator out, Object value) throws IOException {
     @Nullable Named member = byClass.get(value.getClass());
     if (member == null) {
-      throw FieldProblem.unknownSubtype(value.getClass(), shape.rawType());
+      write(out, FieldProblem.requireKnownSubtype(value, byClass.keySet(), shape.rawType()));
+      return;
     }
     out.writeStartObject();
     out.writeFieldName(member.name());

@@ -54,7 +54,8 @@ class KryoRecord extends KryoValue {
   }
 
   @Override
-  public void write(Kryo kryo, Output out, Object record) {
+  public void write(Kryo kryo, Output out, Object instance) {
+    Object record = shape.instanceToWrite(instance);
     int countOffset = out.position();
     int count = 0;
     out.writeByte(0);

@@ -46,7 +46,8 @@ final class KryoUnion extends KryoValue {
   public void write(Kryo kryo, Output out, Object value) {
     @Nullable Numbered member = byClass.get(value.getClass());
     if (member == null) {
-      throw FieldProblem.unknownSubtype(value.getClass(), shape.rawType());
+      write(kryo, out, FieldProblem.requireKnownSubtype(value, byClass.keySet(), shape.rawType()));
+      return;
     }
     out.writeInt(member.id());
     KryoCalls.write(kryo, out, member.value(), value);

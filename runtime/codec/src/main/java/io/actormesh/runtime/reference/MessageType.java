@@ -5,6 +5,7 @@ import io.actormesh.runtime.codec.ValueCodec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
+import io.actormesh.runtime.contract.UnknownSubclasses;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +72,8 @@ final class MessageType {
 
   private boolean describesValue(Object value) {
     if (!classes.isEmpty()) {
-      return classes.contains(value.getClass());
+      return classes.contains(value.getClass())
+          || UnknownSubclasses.replace(value, classes::contains).isPresent();
     }
     return message.rawType().isInstance(value)
         || (message.rawType() == List.class && value instanceof Collection<?>);

@@ -205,17 +205,15 @@ final class ClassLayout implements TypeLayout {
   }
 
   /**
-   * Rejects an instance of an unknown subclass, which would otherwise silently lose its class and
-   * its additional fields.
+   * Returns the value as a direct instance of the class. Rejects an instance of an unknown subclass
+   * that would silently lose its additional fields or behavior.
    */
   Object requireExactClass(Object value) {
-    if (value.getClass() != type) {
-      throw new IllegalArgumentException(
-          value.getClass().getName()
-              + " is an unknown subclass of "
-              + type.getSimpleName()
-              + "; list it with including(...) on the contract builder");
+    if (value.getClass() == type) {
+      return value;
     }
-    return value;
+    return UnknownSubclasses.replace(value, type::equals)
+        .orElseThrow(
+            () -> new IllegalArgumentException(UnknownSubclasses.describe(value.getClass(), type)));
   }
 }

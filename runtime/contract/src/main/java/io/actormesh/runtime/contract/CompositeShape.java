@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The shape of a value that consists of named components: a record, a plain class, or an enum that
@@ -46,6 +47,7 @@ public final class CompositeShape implements Shape {
   private ComponentAdapter @Nullable [] adapters;
 
   private boolean wrapper;
+  private volatile boolean subclassReported;
   private @Nullable JsonForm jsonForm;
 
   /**
@@ -231,6 +233,27 @@ public final class CompositeShape implements Shape {
 
   Object restore(@Nullable Object[] values, @Nullable Object replyTo, @Nullable Object argument) {
     return requireNonNull(access).restore(fromForms(values), replyTo, argument);
+  }
+
+  /**
+   * Returns the instance whose components to write, which differs from the value for some {@link
+   * UnknownSubclasses}. {@link #value} rejects any other subclass. A class without components is
+   * written nevertheless, as in earlier releases, so this method logs a warning.
+   */
+  public Object instanceToWrite(Object value) {
+    if (value.getClass() == rawType || !isPlainClass()) {
+      return value;
+    }
+    Optional<Object> replacement = UnknownSubclasses.replace(value, rawType::equals);
+    if (replacement.isEmpty() && components.isEmpty() && !subclassReported) {
+      subclassReported = true;
+      LoggerFactory.getLogger(CompositeShape.class)
+          .warn(
+              "A value was serialized as a plain {}, without the fields and methods of its class: {}",
+              this,
+              UnknownSubclasses.describe(value.getClass(), rawType));
+    }
+    return replacement.orElse(value);
   }
 
   /** Returns the value of the component at the given position in {@link #components()}. */

@@ -61,7 +61,9 @@ final class OneofType extends MessageType {
   void writeFields(ProtoWriter out, Object value) {
     Integer position = positionsByClass.get(value.getClass());
     if (position == null) {
-      throw FieldProblem.unknownSubtype(value.getClass(), javaType);
+      writeFields(
+          out, FieldProblem.requireKnownSubtype(value, positionsByClass.keySet(), javaType));
+      return;
     }
     writeField(out, value, position);
   }

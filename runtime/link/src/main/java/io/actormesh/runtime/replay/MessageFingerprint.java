@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
+import io.actormesh.runtime.contract.UnknownSubclasses;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -88,9 +89,7 @@ public final class MessageFingerprint {
     if (shape instanceof CompositeShape composite) {
       putComposite(out, composite, value);
     } else if (shape instanceof UnionShape union) {
-      UnionShape.Member member = memberOf(union, value);
-      putText(out, member.name());
-      putComposite(out, member.shape(), value);
+      putUnion(out, union, value);
     } else if (shape instanceof Shape.Maybe maybe) {
       put(out, maybe.value(), ((Optional<?>) value).orElse(null));
     } else if (shape instanceof Shape.Items items && items.rawType() == Set.class) {
@@ -153,19 +152,25 @@ public final class MessageFingerprint {
         || (value.getClass().isArray() && Array.getLength(value) == 0);
   }
 
-  private static UnionShape.Member memberOf(UnionShape union, Object value) {
+  private void putUnion(MessageDigest out, UnionShape union, Object value) {
     Class<?> type =
         value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     for (UnionShape.Member member : union.members()) {
       if (member.shape().rawType() == type) {
-        return member;
+        putText(out, member.name());
+        putComposite(out, member.shape(), value);
+        return;
       }
     }
-    throw new IllegalArgumentException(
-        type.getName()
-            + " is not a known subtype of "
-            + union
-            + ". List it with including(...) on the contract builder");
+    Object known =
+        UnknownSubclasses.replace(
+                value,
+                other -> union.members().stream().anyMatch(each -> each.shape().rawType() == other))
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        UnknownSubclasses.describe(type, union.rawType())));
+    putUnion(out, union, known);
   }
 
   private static <T> void putUnordered(

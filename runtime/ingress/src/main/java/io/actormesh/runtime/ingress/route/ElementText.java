@@ -6,6 +6,7 @@ import io.actormesh.runtime.codec.mapping.ObjectMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
+import io.actormesh.runtime.contract.UnknownSubclasses;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class ElementText {
   @Nullable String of(Object element) {
     Accessor accessor = accessors.get(element.getClass());
     return accessor == null
-        ? null
+        ? UnknownSubclasses.replace(element, accessors::containsKey).map(this::of).orElse(null)
         : accessor.format().apply(accessor.field().value(accessor.shape(), element));
   }
 

@@ -1,9 +1,11 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.UnknownSubclasses;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The validated mapping from the replies of a route to its responses. Immutable. */
@@ -66,9 +68,18 @@ public final class ResponseMapping {
         return candidate;
       }
     }
-    throw new InvalidRequestException(
-        ProblemDetails.of(
-            FailureCode.REPLY_NOT_SERIALIZABLE,
-            type.getSimpleName() + " is not a reply type of the operation."));
+    return Optional.ofNullable(value)
+        .flatMap(unknown -> UnknownSubclasses.replace(unknown, this::hasCase))
+        .map(this::select)
+        .orElseThrow(
+            () ->
+                new InvalidRequestException(
+                    ProblemDetails.of(
+                        FailureCode.REPLY_NOT_SERIALIZABLE,
+                        type.getSimpleName() + " is not a reply type of the operation.")));
+  }
+
+  private boolean hasCase(Class<?> type) {
+    return cases.stream().anyMatch(candidate -> candidate.type() == type);
   }
 }
