@@ -25,7 +25,7 @@ final class JsonEmbedded extends JacksonValue {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // Only a map value is untyped, and a map value can be null.
+  @SuppressWarnings("NullAway") // An untyped value can be null.
   Object read(JsonParser in) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = StrictJson.FACTORY.createGenerator(text)) {

@@ -16,7 +16,7 @@ final class Annotations {
 
   static final String JSON_CREATOR = "com.fasterxml.jackson.annotation.JsonCreator";
   static final String JSON_PROPERTY = "com.fasterxml.jackson.annotation.JsonProperty";
-
+  static final String JSON_IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
   static final String JSON_VALUE = "com.fasterxml.jackson.annotation.JsonValue";
 
   private Annotations() {}

@@ -28,11 +28,17 @@ final class ClassLayout implements TypeLayout {
   private final Optional<Creator> creator;
   private final Optional<JacksonBuilder> builder;
 
-  ClassLayout(Class<?> type) {
+  ClassLayout(Class<?> type, UncarriedFields uncarried) {
     this.type = type;
     this.kotlinObject = KotlinClass.of(type).filter(KotlinClass::isObject).isPresent();
     // The receiver has its own instance of an object, including the fields that it inherits.
-    this.fields = kotlinObject ? List.of() : ClassField.allOf(type);
+    this.fields =
+        kotlinObject
+            ? List.of()
+            : ClassField.allOf(type).stream()
+                .filter(
+                    each -> !uncarried.isOmitted(each.field().getGenericType(), each.annotations()))
+                .toList();
     this.creator = Creator.find(type, fields);
     this.builder = creator.isEmpty() ? JacksonBuilder.find(type, fields) : Optional.empty();
   }
@@ -188,7 +194,14 @@ final class ClassLayout implements TypeLayout {
   @Override
   public List<MethodHandle> getters() throws ReflectiveOperationException {
     MethodHandle exactClass =
-        MethodHandles.lookup().bind(this, "requireExactClass", MethodType.genericMethodType(1));
+        MethodHandles.insertArguments(
+            MethodHandles.lookup()
+                .findStatic(
+                    UnknownSubclasses.class,
+                    "requireExact",
+                    MethodType.methodType(Object.class, Object.class, Class.class)),
+            1,
+            type);
     List<MethodHandle> getters = new ArrayList<>();
     for (ClassField field : fields) {
       field.field().setAccessible(true);
@@ -202,18 +215,5 @@ final class ClassLayout implements TypeLayout {
               : MethodHandles.filterArguments(getter, 0, exactClass));
     }
     return getters;
-  }
-
-  /**
-   * Returns the value as a direct instance of the class. Rejects an instance of an unknown subclass
-   * that would silently lose its additional fields or behavior.
-   */
-  Object requireExactClass(Object value) {
-    if (value.getClass() == type) {
-      return value;
-    }
-    return UnknownSubclasses.replace(value, type::equals)
-        .orElseThrow(
-            () -> new IllegalArgumentException(UnknownSubclasses.describe(value.getClass(), type)));
   }
 }

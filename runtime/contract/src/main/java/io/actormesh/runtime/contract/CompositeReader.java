@@ -36,7 +36,7 @@ final class CompositeReader {
 
   /** Completes the shape of a value that is nested in a message or reply. */
   void complete(CompositeShape shape, ResolvedType type, String location) {
-    complete(shape, type, TypeLayout.of(type.raw()), SuppliedComponents.EMPTY, location);
+    complete(shape, type, shapes.layoutOf(type.raw()), SuppliedComponents.EMPTY, location);
   }
 
   private void complete(

@@ -1,7 +1,9 @@
 package io.actormesh.runtime.contract;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,18 +14,29 @@ final class ConversionReader {
 
   private final ShapeReader shapes;
   private final Conversions conversions;
+  private final UncarriedFields uncarried;
   private final ContractFindings findings;
+  private final Map<Class<?>, Optional<TypeConversion>> jsonValues = new HashMap<>();
   private final List<CompositeShape> wrappers = new ArrayList<>();
   private int depth;
 
-  ConversionReader(ShapeReader shapes, Conversions conversions, ContractFindings findings) {
+  ConversionReader(
+      ShapeReader shapes,
+      Conversions conversions,
+      UncarriedFields uncarried,
+      ContractFindings findings) {
+    this.uncarried = uncarried;
     this.shapes = shapes;
     this.conversions = conversions;
     this.findings = findings;
   }
 
   boolean converts(Class<?> type) {
-    return conversions.of(type).isPresent();
+    return conversionOf(type).isPresent();
+  }
+
+  private Optional<TypeConversion> conversionOf(Class<?> type) {
+    return conversions.of(type).or(() -> jsonValues.computeIfAbsent(type, uncarried::jsonValueOf));
   }
 
   /** Returns the shapes that this reader has created. */
@@ -32,13 +45,13 @@ final class ConversionReader {
   }
 
   Optional<Shape> read(ResolvedType type, String location) {
-    return read(type, conversions.of(type.raw()).orElseThrow().form.apply(type), location);
+    return read(type, conversionOf(type.raw()).orElseThrow().form.apply(type), location);
   }
 
   /** Returns the shape of a map key, or empty if it has no text form. */
   Optional<Shape> readKey(ResolvedType type, String location) {
     Optional<Shape> key =
-        converts(type.raw()) || Scalars.isMapKey(type.raw())
+        conversions.of(type.raw()).isPresent() || Scalars.isMapKey(type.raw())
             ? shapes.read(type, location)
             : KeyForms.of(type.raw())
                 .filter(form -> conversions.builtIn())
@@ -50,10 +63,13 @@ final class ConversionReader {
                     && !scalar.rawType().isArray()));
   }
 
-  Optional<Shape> readMapValue(ResolvedType type, String location) {
-    return type.raw() == Object.class && conversions.builtIn() && !converts(Object.class)
-        ? read(type, JsonTreeForms.UNTYPED, location)
-        : shapes.read(type, location);
+  /** Returns whether the type is {@code Object} and is carried as an {@link UntypedValue}. */
+  boolean isUntyped(Class<?> type) {
+    return type == Object.class && conversions.builtIn() && !converts(type);
+  }
+
+  Optional<Shape> readUntyped(ResolvedType type, String location) {
+    return read(type, JsonTreeForms.UNTYPED, location);
   }
 
   /** Returns the shape of a value that is not a component, such as a reply. */

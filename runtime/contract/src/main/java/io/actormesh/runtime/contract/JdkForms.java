@@ -115,8 +115,16 @@ final class JdkForms {
               ByteString.class, byte[].class, ByteString::toArray, ByteString::fromArrayUnsafe),
           TypeConversion.of(
               Option.class, Optional.class, OptionConverters::toJava, OptionConverters::toScala),
+          TypeConversion.of(
+              org.apache.pekko.japi.Pair.class,
+              Pair.class,
+              pair -> new Pair<>(pair.first(), pair.second()),
+              pair -> org.apache.pekko.japi.Pair.create(pair.first(), pair.second())),
           new TypeConversion(EnumSet.class, false, true, JdkForms::enumSet),
           new TypeConversion(EnumMap.class, false, true, JdkForms::enumMap));
+
+  /** The form of Pekko's {@code Pair}. Its name appears in OpenAPI and {@code .proto} files. */
+  record Pair<A, B>(@Nullable A first, @Nullable B second) {}
 
   private JdkForms() {}
 

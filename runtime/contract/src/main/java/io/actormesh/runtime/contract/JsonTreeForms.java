@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.time.Instant;
 
-/** The conversions of Jackson's trees, and of map values that are declared as {@code Object}. */
+/** The conversions of Jackson's trees, and of values that are declared as {@code Object}. */
 final class JsonTreeForms {
 
   private static final ObjectMapper MAPPER =
@@ -33,7 +33,8 @@ final class JsonTreeForms {
       new CarriedForm(
           UntypedValue.class,
           value -> UntypedValue.of(value, 0),
-          form -> requireNonNull(((UntypedValue) form).value(), "a map value must not be none"),
+          form ->
+              requireNonNull(((UntypedValue) form).value(), "an untyped value must not be none"),
           json(Object.class));
 
   private JsonTreeForms() {}

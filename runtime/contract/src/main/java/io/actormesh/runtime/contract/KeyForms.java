@@ -9,19 +9,39 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The conversion of a map key whose class has a {@code JsonValue}, or is a record with one scalar
- * component.
+ * The conversion of a class to its {@code JsonValue}. As a map key, a record with one scalar
+ * component is converted to that component.
  */
 final class KeyForms {
   private KeyForms() {}
 
+  /** Returns the form of a map key. */
   static Optional<CarriedForm> of(Class<?> type) {
+    return jsonValue(type)
+        .or(() -> onlyComponent(type))
+        .flatMap(accessor -> of(type, accessor))
+        .map(form -> new CarriedForm(form.type(), key -> restorable(key, form), form.from(), null));
+  }
+
+  /** Returns the form of a value that is not a map key, and so needs no {@code equals} method. */
+  static Optional<CarriedForm> ofJsonValue(Class<?> type) {
+    return jsonValue(type)
+        .flatMap(accessor -> of(type, accessor))
+        .filter(form -> form.type().raw().getTypeParameters().length == 0)
+        .map(
+            form ->
+                new CarriedForm(
+                    form.type(),
+                    value -> form.to().apply(UnknownSubclasses.requireExact(value, type)),
+                    form.from(),
+                    null));
+  }
+
+  private static Optional<AccessibleObject> jsonValue(Class<?> type) {
     return Stream.<AccessibleObject>concat(
             Invoker.methods(type), Stream.of(type.getDeclaredFields()))
         .filter(each -> Annotations.contain(Annotations.of(each), Annotations.JSON_VALUE))
-        .findFirst()
-        .or(() -> onlyComponent(type))
-        .flatMap(accessor -> of(type, accessor));
+        .findFirst();
   }
 
   private static Optional<Method> onlyComponent(Class<?> type) {
@@ -46,13 +66,14 @@ final class KeyForms {
             creator ->
                 new CarriedForm(
                     MethodType.methodType(form).wrap().returnType(),
-                    key -> restorable(key, Invoker.call(accessor, key), creator),
+                    value -> Invoker.call(accessor, value),
                     value -> Invoker.call(creator, null, value),
                     null));
   }
 
-  private static Object restorable(Object key, Object value, Executable creator) {
-    if (!key.equals(Invoker.call(creator, null, value))) {
+  private static Object restorable(Object key, CarriedForm form) {
+    Object value = form.to().apply(key);
+    if (!key.equals(form.from().apply(value))) {
       throw new IllegalArgumentException(
           "the @JsonValue of a "
               + key.getClass().getSimpleName()

@@ -91,7 +91,7 @@ final class ProtocolReader<C> {
     if (!checkDeclaration(message)) {
       return Optional.empty();
     }
-    TypeLayout layout = TypeLayout.of(message);
+    TypeLayout layout = shapes.layoutOf(message);
     List<Property> properties = layout.properties();
     SuppliedComponents supplied =
         new SuppliedComponents(

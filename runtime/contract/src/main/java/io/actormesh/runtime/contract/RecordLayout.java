@@ -18,9 +18,18 @@ final class RecordLayout implements TypeLayout {
   private final Class<?> type;
   private final RecordComponent[] components;
 
-  RecordLayout(Class<?> type) {
+  /** Whether each component is omitted, in which case the constructor receives null. */
+  private final boolean[] omitted;
+
+  RecordLayout(Class<?> type, UncarriedFields uncarried) {
     this.type = type;
     this.components = type.getRecordComponents();
+    this.omitted = new boolean[components.length];
+    for (int i = 0; i < omitted.length; i++) {
+      omitted[i] =
+          uncarried.isOmitted(
+              components[i].getGenericType(), Annotations.of(components[i].getAccessor()));
+    }
   }
 
   @Override
@@ -29,6 +38,9 @@ final class RecordLayout implements TypeLayout {
       Parameter[] parameters = canonicalConstructor().getParameters();
       List<Property> properties = new ArrayList<>();
       for (int i = 0; i < components.length; i++) {
+        if (omitted[i]) {
+          continue;
+        }
         RecordComponent component = components[i];
         // The compiler copies an annotation only to the elements that its @Target allows.
         List<Annotation> annotations =
@@ -55,13 +67,24 @@ final class RecordLayout implements TypeLayout {
   public MethodHandle creator() throws ReflectiveOperationException {
     Constructor<?> constructor = canonicalConstructor();
     constructor.setAccessible(true);
-    return MethodHandles.lookup().unreflectConstructor(constructor);
+    MethodHandle creator = MethodHandles.lookup().unreflectConstructor(constructor);
+    for (int i = components.length - 1; i >= 0; i--) {
+      if (omitted[i]) {
+        creator =
+            MethodHandles.collectArguments(creator, i, MethodHandles.zero(components[i].getType()));
+      }
+    }
+    return creator;
   }
 
   @Override
   public List<MethodHandle> getters() throws ReflectiveOperationException {
     List<MethodHandle> accessors = new ArrayList<>();
-    for (RecordComponent component : components) {
+    for (int i = 0; i < components.length; i++) {
+      if (omitted[i]) {
+        continue;
+      }
+      RecordComponent component = components[i];
       Method accessor = component.getAccessor();
       accessor.setAccessible(true);
       accessors.add(

@@ -21,6 +21,7 @@ final class ShapeReader {
   private final Map<ResolvedType, CompositeShape> composites = new LinkedHashMap<>();
   private final CompositeReader compositeReader;
   private final Subtypes subtypes;
+  private final UncarriedFields uncarried;
   private final ConversionReader converted;
   private final Optional<ReferenceReader> references;
 
@@ -46,7 +47,8 @@ final class ShapeReader {
     this.findings = findings;
     this.subtypes = subtypes;
     this.resolver = new TypeResolver(conversions, findings);
-    this.converted = new ConversionReader(this, conversions, findings);
+    this.uncarried = new UncarriedFields(subtypes, conversions);
+    this.converted = new ConversionReader(this, conversions, uncarried, findings);
     this.compositeReader = new CompositeReader(this, resolver, findings);
     this.references = references.apply(this);
   }
@@ -72,6 +74,12 @@ final class ShapeReader {
   }
 
   private Optional<Shape> readRoot(ResolvedType type, String location) {
+    // A reply, a stream element or an event that is declared as Object is usually a record, which
+    // an untyped value cannot hold.
+    if (converted.isUntyped(type.raw())) {
+      UnsupportedType.report(type.raw(), location, findings);
+      return Optional.empty();
+    }
     return read(type, location).map(shape -> converted.asRoot(type, shape));
   }
 
@@ -99,6 +107,10 @@ final class ShapeReader {
                     ? readOptional(resolved.arguments().get(0).arguments().get(0), location)
                         .map(Shape.Maybe::new)
                     : read(resolved, location));
+  }
+
+  TypeLayout layoutOf(Class<?> type) {
+    return TypeLayout.of(type, uncarried);
   }
 
   CompositeShape readMessage(Class<?> message, TypeLayout layout, SuppliedComponents supplied) {
@@ -145,6 +157,9 @@ final class ShapeReader {
     Class<?> raw = type.raw();
     if (converted.converts(raw)) {
       return converted.read(type, location);
+    }
+    if (converted.isUntyped(raw)) {
+      return converted.readUntyped(type, location);
     }
     Optional<Shape> scalar = Scalars.shapeOf(raw);
     if (scalar.isPresent()) {
@@ -197,7 +212,7 @@ final class ShapeReader {
 
   private Optional<Shape> readMap(ResolvedType type, String location) {
     ResolvedType key = type.arguments().get(0);
-    Optional<Shape> value = converted.readMapValue(type.arguments().get(1), location + "{}");
+    Optional<Shape> value = read(type.arguments().get(1), location + "{}");
     Optional<Shape> keys = converted.readKey(key, location);
     if (keys.isEmpty()) {
       findings.add(

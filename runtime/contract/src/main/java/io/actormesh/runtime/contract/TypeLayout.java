@@ -9,12 +9,12 @@ import java.util.Optional;
  */
 interface TypeLayout {
 
-  static TypeLayout of(Class<?> type) {
+  static TypeLayout of(Class<?> type, UncarriedFields uncarried) {
     // A Kotlin @JvmRecord can have nullable types and default arguments, like any data class.
     if (type.isRecord() && !PlainClasses.isKotlin(type)) {
-      return new RecordLayout(type);
+      return new RecordLayout(type, uncarried);
     }
-    return type.isEnum() ? new EnumLayout(type) : new ClassLayout(type);
+    return type.isEnum() ? new EnumLayout(type) : new ClassLayout(type, uncarried);
   }
 
   /** Returns the properties in declaration order. */

@@ -50,6 +50,17 @@ public final class UnknownSubclasses {
         .filter(replacement -> known.test(replacement.getClass()));
   }
 
+  /**
+   * Returns the value as a direct instance of the class. Rejects an instance of a subclass that
+   * would silently lose its additional fields or behavior.
+   */
+  static Object requireExact(Object value, Class<?> type) {
+    return value.getClass() == type
+        ? value
+        : replace(value, type::equals)
+            .orElseThrow(() -> new IllegalArgumentException(describe(value.getClass(), type)));
+  }
+
   /** Returns the problem and its fix for an instance that {@link #replace} cannot replace. */
   public static String describe(Class<?> actual, Class<?> expected) {
     String problem = actual.getName() + " is an unknown subtype of " + expected.getSimpleName();

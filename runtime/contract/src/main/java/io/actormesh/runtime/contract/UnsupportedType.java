@@ -1,10 +1,13 @@
 package io.actormesh.runtime.contract;
 
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.joining;
 
 import java.io.Serializable;
+import java.lang.reflect.TypeVariable;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A reporter for types that contracts do not support. Each finding suggests a replacement. */
@@ -27,15 +30,15 @@ final class UnsupportedType {
 
   /** Returns the advice to register a conversion, with the line that fits the type. */
   static String conversionAdvice(Class<?> type) {
-    int parameters = type.getTypeParameters().length;
-    boolean container = Iterable.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-    String form =
-        container && parameters == 2
-            ? "Map"
-            : container && parameters == 1
-                ? (type.getSimpleName().startsWith("Option") ? "Optional" : "List")
-                : "String";
-    return "add converting(TypeConversion.of("
+    String form = formOf(type);
+    String variables =
+        Stream.of(type.getTypeParameters()).map(TypeVariable::getName).collect(joining(", "));
+    String declaration =
+        form.equals(type.getSimpleName() + "Form")
+            ? "declare a record " + form + "<" + variables + "> that holds its content, and "
+            : "";
+    return declaration
+        + "add converting(TypeConversion.of("
         + requireNonNullElse(type.getCanonicalName(), type.getName())
         + ".class, "
         + form
@@ -45,6 +48,22 @@ final class UnsupportedType {
         + form
         + ")) to the contract builder, or use TypeConversion.jackson or"
         + " TypeConversion.pekkoSerializer";
+  }
+
+  /**
+   * Returns the simple name of a type that can hold the same content. Being {@code Iterable} does
+   * not make a type with two parameters a map: Vavr's {@code Either} is a counterexample.
+   */
+  private static String formOf(Class<?> type) {
+    String name = type.getSimpleName();
+    int parameters = type.getTypeParameters().length;
+    if (parameters == 2 && (Map.class.isAssignableFrom(type) || name.endsWith("Map"))) {
+      return "Map";
+    }
+    if (parameters == 1 && Iterable.class.isAssignableFrom(type)) {
+      return name.startsWith("Option") ? "Optional" : "List";
+    }
+    return parameters > 1 ? name + "Form" : "String";
   }
 
   private static String fix(Class<?> type) {

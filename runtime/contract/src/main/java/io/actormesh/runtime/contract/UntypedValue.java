@@ -103,7 +103,7 @@ sealed interface UntypedValue {
               "an untyped value is a "
                   + value.getClass().getName()
                   + " (expected: a string, number, boolean, Instant, UUID, list, or map with string"
-                  + " keys)");
+                  + " keys). Declare a record or a sealed interface instead of Object");
     };
   }
 }
