@@ -89,12 +89,43 @@ class PlainClassesTest {
   @MethodSource("codecs")
   void rejectsUnknownSubclassInsteadOfTruncatingIt(PayloadCodec codec) {
     assertThatThrownBy(
-            () -> Wire.request(codec, PARK, new Park(REPLY_TO, List.of(), new Vehicle("C-3") {})))
+            () ->
+                Wire.request(
+                    codec,
+                    PARK,
+                    new Park(
+                        REPLY_TO,
+                        List.of(),
+                        new Vehicle("C-3") {
+                          @Override
+                          public String toString() {
+                            return "rental";
+                          }
+                        })))
         .isInstanceOf(CodecException.class)
         .hasMessageContainingAll("vehicle", "including(");
-    assertThatThrownBy(() -> Wire.reply(codec, PARK, new Granted<Ticket>(new Ticket() {})))
+    assertThatThrownBy(
+            () ->
+                Wire.reply(
+                    codec,
+                    PARK,
+                    new Granted<Ticket>(
+                        new Ticket() {
+                          @Override
+                          public int getLevel() {
+                            return 9;
+                          }
+                        })))
         .isInstanceOf(CodecException.class)
         .hasMessageContainingAll("Ticket", "including(");
+  }
+
+  @Test
+  void emptyAnonymousSubclassIsWrittenToJsonAsItsSuperclass() {
+    JsonMessages json = new JsonMessages();
+
+    assertThat(json.writeReply(PARK, new Granted<Ticket>(new Ticket() {})))
+        .isEqualTo(json.writeReply(PARK, new Granted<Ticket>(new Ticket())));
   }
 
   record TruckRecord(String plate, int axles, Optional<String> color) {}

@@ -31,7 +31,7 @@ final class UncarriedFields {
         && Annotations.attribute(annotations, Annotations.JSON_IGNORE, "value")
             .filter(Boolean.TRUE::equals)
             .isPresent()
-        && ((type == Object.class && conversions.of(Object.class).isEmpty())
+        && ((type.equals(Object.class) && conversions.of(Object.class).isEmpty())
             || isUnsupported(type));
   }
 

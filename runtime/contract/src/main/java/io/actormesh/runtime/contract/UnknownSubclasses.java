@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class UnknownSubclasses {
 
+  private static final Function<Object, @Nullable Object> IRREPLACEABLE = value -> null;
+
   /** The function that replaces the instances of a class. It returns null if it cannot. */
   private static final ClassValue<Function<Object, @Nullable Object>> REPLACERS =
       new ClassValue<>() {
@@ -79,7 +81,7 @@ public final class UnknownSubclasses {
   private static Function<Object, @Nullable Object> replacerOf(Class<?> type) {
     Class<?> parent = type.getSuperclass();
     if (parent == null || !PlainClasses.isSupported(parent) || parent.isEnum()) {
-      return value -> null;
+      return IRREPLACEABLE;
     }
     Method writeReplace = declaredMethod(type, "writeReplace");
     if (writeReplace != null) {
@@ -90,7 +92,7 @@ public final class UnknownSubclasses {
     if (PlainClasses.isConcrete(parent) && isEmptyAnonymousClass(type)) {
       return fieldCopier(parent);
     }
-    return PlainClasses.isConcrete(parent) && isProxy(type) ? getterCopier(parent) : value -> null;
+    return PlainClasses.isConcrete(parent) && isProxy(type) ? getterCopier(parent) : IRREPLACEABLE;
   }
 
   private static boolean isEmptyAnonymousClass(Class<?> type) {

@@ -71,7 +71,7 @@ class ContractFindingsTest {
   sealed interface Fields {}
 
   record Bad(
-      Object object,
+      Record object,
       Function<String, String> function,
       Thread thread,
       InputStream stream,

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that each unsupported JDK type in a message is reported with a suitable replacement. */
@@ -35,7 +36,7 @@ class UnsupportedTypeAdviceTest {
       Pattern pattern,
       Class<?> type,
       Class raw,
-      Object object,
+      ActorRef<Object> replyTo,
       Serializable anything,
       Exception thrown,
       CharSequence text,
