@@ -32,6 +32,7 @@ final class TestNodeConfig {
         admin.port = 0
         drain { quiet-period = 100 ms, patience = 10 s }
       }
+      actormesh-testkit.serialize-local-calls = warn
       pekko {
         # The test's JVM outlives many meshes.
         coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }

@@ -89,12 +89,24 @@ public record ClientEnvironment(
    *
    * @param codecs returns the codec with the given name
    * @param placeholder the reply ref that is passed to message factories
+   * @param encodesLocalCalls whether a local call fails like a remote one if it cannot be encoded
    */
   public record Encoding(
       Function<String, PayloadCodec> codecs,
       ByteBufAllocator buffers,
       ClientStreams streams,
-      ActorRef<?> placeholder) {}
+      ActorRef<?> placeholder,
+      boolean encodesLocalCalls) {
+
+    /** Creates the dependencies of a node that does not encode local calls. */
+    public Encoding(
+        Function<String, PayloadCodec> codecs,
+        ByteBufAllocator buffers,
+        ClientStreams streams,
+        ActorRef<?> placeholder) {
+      this(codecs, buffers, streams, placeholder, false);
+    }
+  }
 
   /**
    * The executors for the futures that clients return.

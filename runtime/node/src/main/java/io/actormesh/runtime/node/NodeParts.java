@@ -15,6 +15,7 @@ import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.LocalSerialization;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.context.LostContexts;
@@ -166,7 +167,8 @@ final class NodeParts {
             PooledByteBufAllocator.DEFAULT,
             new ClientStreams(
                 node.streams, PooledByteBufAllocator.DEFAULT, node.config.subscribeTimeout()),
-            node.actors.ignoreRef()),
+            node.actors.ignoreRef(),
+            LocalSerialization.of(node.actors.settings().config()) == LocalSerialization.STRICT),
         new ClientEnvironment.Futures(
             node.callbacks.executor(),
             node.callbacks.completions(),

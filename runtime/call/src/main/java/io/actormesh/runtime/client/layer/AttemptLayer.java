@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Call;
 import io.actormesh.runtime.client.CallAttempt;
 import io.actormesh.runtime.client.CallLayer;
+import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.NoEndpointFailure;
 import io.actormesh.runtime.codec.CodecException;
@@ -24,6 +25,7 @@ final class AttemptLayer implements CallLayer {
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
   private final ByteBufAllocator buffers;
+  private final boolean encodesLocalCalls;
   private final Hedging hedging;
   private final boolean waitForEndpoint;
 
@@ -35,14 +37,15 @@ final class AttemptLayer implements CallLayer {
   AttemptLayer(
       Ticker ticker,
       Function<Endpoint, Link> links,
-      ByteBufAllocator buffers,
+      ClientEnvironment.Encoding encoding,
       Hedging hedging,
       boolean waitForEndpoint) {
     this.hedging = hedging;
     this.waitForEndpoint = waitForEndpoint;
     this.ticker = ticker;
     this.links = links;
-    this.buffers = buffers;
+    this.buffers = encoding.buffers();
+    this.encodesLocalCalls = encoding.encodesLocalCalls();
   }
 
   @Override
@@ -85,7 +88,7 @@ final class AttemptLayer implements CallLayer {
       return;
     }
     try {
-      if (!endpoint.info().local()) {
+      if (!endpoint.info().local() || encodesLocalCalls) {
         call.encode(buffers);
         if (call.target.limits().rejectIfPayloadExceedsShare(call)) {
           return;

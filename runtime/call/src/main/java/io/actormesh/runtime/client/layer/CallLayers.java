@@ -58,11 +58,7 @@ public final class CallLayers {
             // The endpoint is picked last, so that the choice is based on the most recent load
             // information.
             new AttemptLayer(
-                ticker,
-                environment.routing().links(),
-                environment.encoding().buffers(),
-                hedging,
-                true)));
+                ticker, environment.routing().links(), environment.encoding(), hedging, true)));
     return new Clients(environment, new CallPath(layers, hedging), mirroredCalls.stats(), failures);
   }
 
@@ -78,7 +74,7 @@ public final class CallLayers {
             new AttemptLayer(
                 environment.node().timers(),
                 environment.routing().links(),
-                environment.encoding().buffers(),
+                environment.encoding(),
                 hedging,
                 false)),
         hedging);

@@ -34,6 +34,7 @@ public final class OperationBinding<C> {
   private final OperationAccess access;
   private final @Nullable Function<Object, @Nullable Object[]> localFields;
   private final UnaryOperator<Source<Object, NotUsed>> localElements;
+  private final @Nullable LocalRoundTrips<C> roundTrips;
   private final LateCallDetector lateCallDetector = new LateCallDetector();
   private final HangDetector hangDetector = new HangDetector();
 
@@ -42,13 +43,27 @@ public final class OperationBinding<C> {
       OperationCodec<C> codec,
       OverloadPropagation.Operation downstreamOverload,
       OperationAccess access) {
+    this(operation, codec, downstreamOverload, access, null);
+  }
+
+  /** Creates a binding that serializes local calls unless {@code roundTrips} is null. */
+  public OperationBinding(
+      Operation<C> operation,
+      OperationCodec<C> codec,
+      OverloadPropagation.Operation downstreamOverload,
+      OperationAccess access,
+      @Nullable LocalRoundTrips<C> roundTrips) {
+    this.roundTrips = roundTrips;
     this.downstreamOverload = downstreamOverload;
     this.access = access;
     this.operation = operation;
     this.codec = codec;
     this.localFields = LocalCopies.ofFields(operation.message()).orElse(null);
-    this.localElements = LocalCopies.ofStream(operation.argumentElement());
-    this.replySender = new ReplySender(operation, codec);
+    this.localElements =
+        roundTrips != null
+            ? roundTrips::requestStream
+            : LocalCopies.ofStream(operation.argumentElement());
+    this.replySender = new ReplySender(operation, codec, roundTrips);
   }
 
   public String name() {
@@ -131,6 +146,11 @@ public final class OperationBinding<C> {
   private C localMessage(
       Object body, @Nullable ActorRef<?> replyTo, @Nullable Source<Object, NotUsed> argument) {
     C message = operation.messageType().cast(body);
+    C decoded =
+        roundTrips == null ? null : roundTrips.message(message, replyTo, argument).orElse(null);
+    if (decoded != null) {
+      return decoded;
+    }
     if (localFields != null) {
       return operation.restore(localFields.apply(message), replyTo, argument);
     }

@@ -58,18 +58,24 @@ public final class ReplySender {
   private final UnaryOperator<Object> localCopy;
   private final @Nullable StreamReplies streamReplies;
 
-  public ReplySender(Operation<?> operation, OperationCodec<?> codec) {
+  ReplySender(
+      Operation<?> operation, OperationCodec<?> codec, @Nullable LocalRoundTrips<?> roundTrips) {
     this.operation = operation.name();
     this.messageType = operation.messageType().getSimpleName();
     this.kind = operation.replyKind();
     this.replyClass = operation.replyType().map(ReplySender::rawClass).orElse(null);
     this.codec = codec;
     this.errors = operation.errors();
-    this.localCopy = operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
+    UnaryOperator<Object> copier =
+        operation.reply().map(LocalCopies::of).orElseGet(UnaryOperator::identity);
+    this.localCopy =
+        roundTrips == null
+            ? copier
+            : reply -> roundTrips.reply(reply).orElseGet(() -> copier.apply(reply));
     this.streamReplies =
         operation
             .replyElement()
-            .map(element -> new StreamReplies(operation, element, codec))
+            .map(element -> new StreamReplies(operation, element, codec, roundTrips))
             .orElse(null);
   }
 

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends streamed replies. There is one instance for each combination of operation and codec. This
@@ -26,11 +27,16 @@ public final class StreamReplies {
   private final OperationCodec<?> codec;
   private final UnaryOperator<Source<Object, NotUsed>> localElements;
 
-  StreamReplies(Operation<?> operation, Shape element, OperationCodec<?> codec) {
+  StreamReplies(
+      Operation<?> operation,
+      Shape element,
+      OperationCodec<?> codec,
+      @Nullable LocalRoundTrips<?> roundTrips) {
     this.operation = operation.name();
     this.elementType = element.rawType();
     this.codec = codec;
-    this.localElements = LocalCopies.ofStream(Optional.of(element));
+    this.localElements =
+        roundTrips != null ? roundTrips::replyStream : LocalCopies.ofStream(Optional.of(element));
   }
 
   /** Completes the call with the source as its reply stream, and returns that stream. */

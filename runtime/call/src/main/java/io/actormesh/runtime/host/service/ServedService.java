@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.service;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.SchemaCompatibility;
@@ -10,6 +11,7 @@ import io.actormesh.runtime.host.instance.HostedServiceStatus;
 import io.actormesh.runtime.host.instance.HostedServiceStatus.InstanceStatus;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.InstanceChange;
+import io.actormesh.runtime.host.instance.LocalRoundTrips;
 import io.actormesh.runtime.host.instance.OperationBinding;
 import io.actormesh.runtime.host.instance.ServiceContext;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
@@ -91,12 +93,15 @@ public final class ServedService<C> {
       OperationBinding<C> binding =
           bindings.computeIfAbsent(
               key,
-              unused ->
-                  new OperationBinding<>(
-                      operation,
-                      codec.get().of(operation),
-                      context.host().overloadPropagation().of(context.name(), operation.name()),
-                      context.host().access().of(context.name(), operation.name())));
+              unused -> {
+                OperationCodec<C> bound = codec.get().of(operation);
+                return new OperationBinding<>(
+                    operation,
+                    bound,
+                    context.host().overloadPropagation().of(context.name(), operation.name()),
+                    context.host().access().of(context.name(), operation.name()),
+                    LocalRoundTrips.of(context, operation, bound));
+              });
       return new OperationRoute.Served<>(this, binding);
     } catch (CodecException e) {
       return rejectingRoute(RefusalReason.INCOMPATIBLE, String.valueOf(e.getMessage()));
