@@ -70,8 +70,7 @@ public final class UnknownSubclasses {
         "list it with including(...) on the contract builder, or in storing(...) if it is stored";
     if (isGenerated(actual) && !actual.isHidden()) {
       return problem
-          + "; it is a generated proxy, so initialize it before you send it, or send the object"
-          + " that it stands for";
+          + "; it is a generated proxy, so initialize it before you send it, or send its target";
     }
     return actual.getCanonicalName() == null
         ? problem + "; declare it as a top-level or static nested class, and " + listing

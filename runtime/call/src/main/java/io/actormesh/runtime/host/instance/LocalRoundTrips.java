@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encodes and decodes the values of one operation's local calls, so that a test on one node
- * observes what a remote caller does. It exists only if {@link LocalSerialization} is enabled. An
- * empty result means that the value must be passed unserialized. This class is thread-safe.
+ * Encodes and decodes the values of one operation's local calls, so that a test on one node has the
+ * outcome of a remote call. It exists only if {@link LocalSerialization} is enabled. An empty
+ * result means that the value must be passed unserialized. This class is thread-safe.
  */
 public final class LocalRoundTrips<C> {
 
