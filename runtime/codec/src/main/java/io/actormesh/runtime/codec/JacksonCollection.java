@@ -2,14 +2,21 @@ package io.actormesh.runtime.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Encodes lists and sets as arrays. */
 final class JacksonCollection extends JacksonValue {
+  private static final Logger LOG = LoggerFactory.getLogger(JacksonCollection.class);
+
+  private final AtomicBoolean duplicateLogged = new AtomicBoolean();
   private final boolean unique;
   private final JacksonValue element;
   private final JacksonFormat format;
@@ -45,13 +52,27 @@ final class JacksonCollection extends JacksonValue {
     return items;
   }
 
+  private void onDuplicate(JsonParser in) {
+    if (format == JacksonFormat.JSON) {
+      throw FieldProblem.unreadable("duplicate element in a set");
+    }
+    if (duplicateLogged.compareAndSet(false, true)) {
+      JsonStreamContext field = in.getParsingContext().getParent();
+      LOG.warn(
+          "Dropped a duplicate from the set {}, which another release has written as a list, or"
+              + " with elements that have more fields. If duplicates matter, declare it as a List."
+              + " Further occurrences are not logged.",
+          FieldProblem.quote(String.valueOf(field.getCurrentName())));
+    }
+  }
+
   private void readInto(Collection<Object> items, JsonParser in, int index) {
     try {
       if (in.currentToken() == null) {
         throw unexpected(in, "an element");
       }
-      if (!items.add(element.readElement(in, format)) && format == JacksonFormat.JSON) {
-        throw FieldProblem.unreadable("duplicate element in a set");
+      if (!items.add(element.readElement(in, format))) {
+        onDuplicate(in);
       }
     } catch (IOException | RuntimeException thrown) {
       throw FieldProblem.whileReading(thrown).atIndex(index);
