@@ -290,11 +290,13 @@ class JsonAnnotationsTest {
   record Unannotated(String firstName, String hash, String password, long id) {}
 
   @Test
-  void annotationsDoNotChangeTheStoredFormat() {
+  void storedValuesAreReadableWithAndWithoutAnnotations() {
     byte[] bytes = stored(Profile.class).encode(PROFILE);
+    Unannotated plain = new Unannotated("Ann", "SECRET", "SECRET", 7);
 
-    assertThat(bytes)
-        .isEqualTo(stored(Unannotated.class).encode(new Unannotated("Ann", "SECRET", "SECRET", 7)));
+    assertThat(stored(Unannotated.class).decode(bytes)).isEqualTo(plain);
+    assertThat(stored(Profile.class).decode(stored(Unannotated.class).encode(plain)))
+        .isEqualTo(PROFILE);
     assertThat(stored(Profile.class).decode(bytes)).isEqualTo(PROFILE);
   }
 

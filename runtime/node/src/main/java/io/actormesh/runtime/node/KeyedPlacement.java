@@ -34,7 +34,8 @@ public final class KeyedPlacement {
    * <p>Stored types follow the same compatibility rules as messages, so that later releases can
    * read them. You can add or remove fields, and add enum constants and records of a sealed
    * interface. Keep every constant and record that stored data may contain, annotate a renamed
-   * element with {@code @FormerName}, and do not change the type of a field.
+   * element with {@code @FormerName}, and change the type of a field only to one that can hold its
+   * values.
    *
    * @param types the event, snapshot and state types, each of which is a record, a class or an
    *     interface
