@@ -35,6 +35,7 @@ import slick.jdbc.hikaricp.HikariCPJdbcDataSource;
 final class JdbcStateDatabase implements StateDatabase {
 
   private final StateSettings settings;
+  private final Optional<JdbcStoreMarkers> markers;
   private final Database database;
   private final Tables tables;
   private final EntityTables entities;
@@ -50,13 +51,14 @@ final class JdbcStateDatabase implements StateDatabase {
   private volatile @Nullable EventAdapters adapters;
   private volatile boolean verified;
 
-  JdbcStateDatabase(ActorSystem<?> system, String url, StateSettings settings) {
+  JdbcStateDatabase(ActorSystem<?> system, String storeId, String url, StateSettings settings) {
     Config config = system.settings().config();
     SlickDatabase slick =
         ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
             .database(config.getConfig("jdbc-journal"));
     this.system = system;
     this.settings = settings;
+    this.markers = JdbcStoreMarkers.of(storeId);
     this.database = Database.of(url).orElseThrow();
     this.tables = new Tables(url, settings);
     this.entities = new EntityTables(config, database, slick.profile()::quoteIdentifier);
@@ -83,10 +85,17 @@ final class JdbcStateDatabase implements StateDatabase {
   @Override
   public void check(DatabaseClock clock) {
     try (Connection connection = pool.getConnection()) {
+      // The marker comes first, so that another database gets no tables and does not set the clock.
+      if (markers.isPresent()) {
+        markers.get().verify(connection);
+      }
       clock.synchronize(() -> readTimeOfPrimary(connection));
       if (!verified || !Tables.allExist(connection)) {
         tables.ensure(connection);
         verified = true;
+      }
+      if (markers.isPresent()) {
+        markers.get().renewIfDue(connection, clock.millis());
       }
     } catch (SQLException e) {
       // A connection can pass the pool's validation even though its server has become a standby, or

@@ -7,12 +7,14 @@ import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateStore;
+import io.actormesh.runtime.state.StoreMarkers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,6 +45,9 @@ public final class JdbcStateStore implements StateStore {
    * node, and leaves connections available for recovering actors.
    */
   private static final int CONNECTIONS_PER_WRITER = 10;
+
+  /** The ID by which the connection pools of this store find its markers. */
+  private final String id = UUID.randomUUID().toString();
 
   /** Creates the store. {@link java.util.ServiceLoader} calls this constructor. */
   public JdbcStateStore() {}
@@ -124,9 +129,9 @@ public final class JdbcStateStore implements StateStore {
     return ConfigFactory.parseMap(values, "actormesh state settings");
   }
 
-  private static Map<String, Object> pool(StateSettings settings, Database database) {
+  private Map<String, Object> pool(StateSettings settings, Database database) {
     Map<String, Object> pool = new HashMap<>();
-    pool.put("url", StateDriver.wrap(url(settings)));
+    pool.put("url", StateDriver.wrap(id, url(settings)));
     pool.put("driver", StateDriver.class.getName());
     pool.put("properties", Connections.properties(database, settings));
     pool.put("user", settings.user());
@@ -147,11 +152,11 @@ public final class JdbcStateStore implements StateStore {
   @Override
   public CompletionStage<Done> warmUp(
       ActorSystem<?> system, StateSettings settings, Duration duration) {
-    String id = WarmUp.id();
-    return WarmUp.run(system, id, duration)
+    String warmUpId = WarmUp.id();
+    return WarmUp.run(system, warmUpId, duration)
         .thenApplyAsync(
             done -> {
-              new Tables(url(settings), settings).discard(id);
+              new Tables(url(settings), settings).discard(warmUpId);
               return done;
             },
             system.dispatchers().lookup(DispatcherSelector.blocking()));
@@ -159,7 +164,7 @@ public final class JdbcStateStore implements StateStore {
 
   @Override
   public StateDatabase database(ActorSystem<?> system, StateSettings settings) {
-    return new JdbcStateDatabase(system, url(settings), settings);
+    return new JdbcStateDatabase(system, id, url(settings), settings);
   }
 
   @Override
@@ -168,8 +173,13 @@ public final class JdbcStateStore implements StateStore {
   }
 
   @Override
+  public StoreMarkers markers(StateSettings settings, String node) {
+    return JdbcStoreMarkers.open(id, url(settings), settings, node);
+  }
+
+  @Override
   public ReminderStore reminders(StateSettings settings) {
-    return ReminderTable.of(url(settings), settings);
+    return ReminderTable.of(id, url(settings), settings);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -53,20 +54,22 @@ final class ReminderTable implements ReminderStore {
   private static final int MAX_CONNECTIONS = 4;
   private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
+  private final String storeId;
   private final Database database;
   private final HikariDataSource pool;
 
-  private ReminderTable(Database database, HikariDataSource pool) {
+  private ReminderTable(String storeId, Database database, HikariDataSource pool) {
+    this.storeId = storeId;
     this.database = database;
     this.pool = pool;
   }
 
   /** Creates a reminder table whose pool opens connections only on demand. */
-  static ReminderTable of(String url, StateSettings settings) {
+  static ReminderTable of(String storeId, String url, StateSettings settings) {
     Database database = Database.of(url).orElseThrow();
     HikariConfig pool = new HikariConfig();
     pool.setPoolName("actormesh-reminders");
-    pool.setJdbcUrl(StateDriver.wrap(url));
+    pool.setJdbcUrl(StateDriver.wrap(storeId, url));
     pool.setDriverClassName(StateDriver.class.getName());
     pool.setUsername(settings.user());
     pool.setPassword(settings.password());
@@ -81,7 +84,7 @@ final class ReminderTable implements ReminderStore {
       // index.
       pool.addDataSourceProperty("prepareThreshold", "0");
     }
-    return new ReminderTable(database, new HikariDataSource(pool));
+    return new ReminderTable(storeId, database, new HikariDataSource(pool));
   }
 
   @Override
@@ -224,6 +227,11 @@ final class ReminderTable implements ReminderStore {
 
   private <T> T run(PooledStatements.Work<T> work) {
     try (Connection connection = pool.getConnection()) {
+      // A proxy can redirect an open connection, which only the periodic database check detects.
+      Optional<JdbcStoreMarkers> markers = JdbcStoreMarkers.of(storeId);
+      if (markers.isPresent()) {
+        markers.get().requireTrusted();
+      }
       return work.execute(connection);
     } catch (SQLException e) {
       if (SqlErrors.isReadOnly(e)) {

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A JDBC driver that delegates to the real driver. For every new connection, it reads the password
- * file and sets the {@link PostgresSession#withLimits limits} of PostgreSQL. It is implemented as a
- * driver because the JDBC plugin's connection pool offers no other hook. It accepts only the URLs
- * that {@link #wrap} returns, so it never handles the application's connections.
+ * file, sets the {@link PostgresSession#withLimits limits} of PostgreSQL and verifies the node's
+ * marker. It is implemented as a driver because the JDBC plugin's connection pool offers no other
+ * hook. It accepts only the URLs that {@link #wrap} returns, so it never handles the application's
+ * connections.
  */
 public final class StateDriver implements Driver {
 
@@ -36,9 +37,9 @@ public final class StateDriver implements Driver {
     }
   }
 
-  /** Wraps a JDBC URL so that this driver handles it. */
-  static String wrap(String url) {
-    return PREFIX + url;
+  /** Wraps a JDBC URL so that this driver handles it, with the markers of the given store. */
+  static String wrap(String storeId, String url) {
+    return PREFIX + storeId + ":" + url;
   }
 
   /** Creates the driver. The connection pool calls this constructor. */
@@ -46,7 +47,22 @@ public final class StateDriver implements Driver {
 
   @Override
   public @Nullable Connection connect(String url, Properties info) throws SQLException {
-    return acceptsURL(url) ? open(url.substring(PREFIX.length()), info) : null;
+    if (!acceptsURL(url)) {
+      return null;
+    }
+    int separator = url.indexOf(':', PREFIX.length());
+    Optional<JdbcStoreMarkers> markers =
+        JdbcStoreMarkers.of(url.substring(PREFIX.length(), separator));
+    Connection connection = open(url.substring(separator + 1), info);
+    try {
+      if (markers.isPresent()) {
+        markers.get().verify(connection);
+      }
+      return connection;
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
   }
 
   /** Opens a connection, given the URL of the real driver. */

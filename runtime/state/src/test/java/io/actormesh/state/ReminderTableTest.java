@@ -107,6 +107,7 @@ class ReminderTableTest {
     int closedPort = UnusedPorts.next();
     ReminderStore store =
         ReminderTable.of(
+            "store",
             "jdbc:postgresql://127.0.0.1:" + closedPort + "/none",
             new StateSettings("", "nobody", "", Path.of("unused"), 1, true));
     assertThatThrownBy(() -> store.remove("lease", "a", "x"))

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -46,14 +47,22 @@ public final class NodePersistence {
   private @Nullable CompletionStage<Done> prepared;
   private @Nullable EntityServer server;
 
-  /** Creates an instance without connecting to the database. */
+  /**
+   * Creates an instance without connecting to the database.
+   *
+   * @param unverified supplies the reason why the node may not use its database, if any
+   */
   public NodePersistence(
-      DurableNode node, Host host, StoredDataAccess access, NodeReminders reminders) {
+      DurableNode node,
+      Host host,
+      StoredDataAccess access,
+      NodeReminders reminders,
+      Supplier<Optional<String>> unverified) {
     this.node = node;
     this.access = access;
     this.reminders = reminders;
     this.blocking = node.blocking();
-    this.health = new StateHealth(host::persistenceStats, reminders, node);
+    this.health = new StateHealth(host::persistenceStats, reminders, node, unverified);
   }
 
   public NodeReminders reminders() {

@@ -38,6 +38,7 @@ public final class StateHealth {
   private final Supplier<List<PersistenceStats.Snapshot>> services;
   private final NodeReminders reminders;
   private final DurableNode node;
+  private final Supplier<Optional<String>> unverified;
   private final ClockWarning clockWarning;
   private volatile @Nullable StateDatabase database;
   private volatile @Nullable String problem;
@@ -49,7 +50,9 @@ public final class StateHealth {
   StateHealth(
       Supplier<List<PersistenceStats.Snapshot>> services,
       NodeReminders reminders,
-      DurableNode node) {
+      DurableNode node,
+      Supplier<Optional<String>> unverified) {
+    this.unverified = unverified;
     this.services = services;
     this.reminders = reminders;
     this.node = node;
@@ -112,14 +115,20 @@ public final class StateHealth {
     databaseWarnings = latest;
   }
 
-  /** Returns the reason why the node is not ready, if no database check has succeeded yet. */
+  /**
+   * Returns the reason why the node is not ready, if its database is unverified or has passed no
+   * check yet.
+   */
   public Optional<String> notReadyReason() {
-    return hasSucceeded ? Optional.empty() : Optional.ofNullable(problem);
+    return unverified
+        .get()
+        .or(() -> hasSucceeded ? Optional.empty() : Optional.ofNullable(problem));
   }
 
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(databaseWarnings);
-    Optional.ofNullable(problem).ifPresent(warnings::add);
+    // The verification reports its own, more specific warning.
+    Optional.ofNullable(problem).filter(any -> unverified.get().isEmpty()).ifPresent(warnings::add);
     clockWarning.current().ifPresent(warnings::add);
     for (PersistenceStats.Snapshot stats : services.get()) {
       String suffix = " of " + stats.service() + " in the last minute";

@@ -46,6 +46,14 @@ public interface StateStore {
   /** Returns direct access to the database of an actor system that uses this store. Blocks. */
   StateDatabase database(ActorSystem<?> system, StateSettings settings);
 
+  /**
+   * Returns the markers of this node, without accessing the database. From this call on, the
+   * store's connection pools depend on {@link StoreMarkers#trust}.
+   *
+   * @param node the name of this node's marker, which is unique to its process
+   */
+  StoreMarkers markers(StateSettings settings, String node);
+
   /** Returns the reminder store, which opens no connection until it is first used. */
   ReminderStore reminders(StateSettings settings);
 

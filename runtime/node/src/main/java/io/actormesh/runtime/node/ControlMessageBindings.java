@@ -39,6 +39,7 @@ final class ControlMessageBindings {
           "io.actormesh.runtime.entity.EntityRequest",
           "io.actormesh.runtime.events.admin.ConsumerRequest",
           "io.actormesh.runtime.durable.partition.PartitionPlace",
+          "io.actormesh.runtime.durable.store.StoreRequest",
           "io.actormesh.runtime.tap.TapMessage");
 
   private static final String INTRODUCTIONS = "io.actormesh.membership.formation.Introductions";

@@ -8,6 +8,7 @@ import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.keyed.KeyedDefinition;
@@ -15,6 +16,7 @@ import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.view.LocalViews;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,6 +28,7 @@ final class DurableParts {
   private static final int CONNECTIONS_PER_QUERY_THREAD = 3;
 
   final DurableNode node;
+  final Optional<StoreVerifier> verifier;
   final NodePersistence persistence;
   final NodeConsumers consumers;
   final LocalViews views;
@@ -63,12 +66,20 @@ final class DurableParts {
             services,
             system.timers,
             leaving);
+    List<String> verified = StoreFeature.verifiedServices(plan);
+    Runnable shutDown = () -> Lifecycle.onDatabaseRejected(actors);
+    verifier =
+        verified.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new StoreVerifier(node, verified, network.membership, system.random, shutDown));
     persistence =
         new NodePersistence(
             node,
             network.host,
             new StoredDataAccess(network.accessGate, plan.policies()),
-            new NodeReminders(node, NodeSystem.clock()));
+            new NodeReminders(node, NodeSystem.clock()),
+            () -> verifier.flatMap(StoreVerifier::notReadyReason));
     consumers =
         new NodeConsumers(
             actors,

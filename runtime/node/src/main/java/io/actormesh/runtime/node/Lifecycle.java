@@ -43,6 +43,11 @@ final class Lifecycle {
     GUARDIAN_FAILED
   }
 
+  /** The shutdown reason of a running node that cannot use the database of the other hosts. */
+  enum DatabaseRejected implements CoordinatedShutdown.Reason {
+    DATABASE_REJECTED
+  }
+
   private final NodeParts parts;
   private final NodeState state;
   private final DrainSequence sequence;
@@ -114,6 +119,11 @@ final class Lifecycle {
       LOG.error("Node {} is shutting down because its guardian has failed", parts.name(), cause);
     }
     var unused = shutDown(cause == null ? Reason.GUARDIAN_STOPPED : GuardianFailed.GUARDIAN_FAILED);
+  }
+
+  /** Drains and stops the node of an actor system, so that other hosts take over its partitions. */
+  static void onDatabaseRejected(ActorSystem<?> system) {
+    var unused = CoordinatedShutdown.get(system).runAll(DatabaseRejected.DATABASE_REJECTED);
   }
 
   /** Drains and stops the node like {@link #drainAndStop}, but never exits the JVM. */

@@ -7,6 +7,7 @@ import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.durable.store.StoreVerifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,6 +78,7 @@ final class SystemConfig {
     override(Lifecycle.FailedStart.class, "exit-jvm", false);
     override(Lifecycle.Closed.class, "exit-jvm", false);
     override(Lifecycle.GuardianFailed.class, "exit-code", 1);
+    override(Lifecycle.DatabaseRejected.class, "exit-code", 1);
     // Pekko uses daemon threads, so that a stuck actor system cannot prevent the JVM from exiting.
     // ProcessHold keeps the JVM alive while the node runs.
     values.put(DAEMONIC, true);
@@ -104,6 +106,9 @@ final class SystemConfig {
         // Replicate shard locations to a simple majority of the nodes, even in a small cluster.
         values.put("pekko.cluster.sharding.distributed-data.majority-min-cap", 0);
       }
+    }
+    if (!StoreFeature.verifiedServices(plan).isEmpty()) {
+      roles.add(StoreVerifier.ROLE);
     }
     roles.add(LeaseProtocol.ROLE);
     values.put(ROLES, roles);

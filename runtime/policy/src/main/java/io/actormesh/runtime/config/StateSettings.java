@@ -40,6 +40,13 @@ public record StateSettings(
     return url.isEmpty();
   }
 
+  /** Returns whether a JDBC URL names an H2 database that runs in the process that opens it. */
+  public static boolean isInProcess(String url) {
+    return url.startsWith("jdbc:h2:")
+        && !url.startsWith("jdbc:h2:tcp:")
+        && !url.startsWith("jdbc:h2:ssl:");
+  }
+
   /** Returns the location of the database, without anything that could be a credential. */
   @Override
   public String toString() {

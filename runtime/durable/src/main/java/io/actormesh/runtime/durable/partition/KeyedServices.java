@@ -353,7 +353,7 @@ public final class KeyedServices {
   }
 
   /** Maps each partition to a shard that contains a single entity. */
-  private static final class PartitionExtractor implements ShardRegion.MessageExtractor {
+  static final class PartitionExtractor implements ShardRegion.MessageExtractor {
     @Override
     public String entityId(Object message) {
       return Integer.toString(((PartitionPlace.Start) message).partition());

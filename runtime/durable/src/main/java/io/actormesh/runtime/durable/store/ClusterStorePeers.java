@@ -1,0 +1,144 @@
+package io.actormesh.runtime.durable.store;
+
+import io.actormesh.membership.Member;
+import io.actormesh.membership.NodeId;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.cluster.Membership;
+import io.actormesh.membership.registry.PeerActors;
+import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.durable.partition.KeyedServices;
+import io.actormesh.runtime.durable.store.StoreRequest.Reply;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
+
+/** The {@link StorePeers} of a cluster member. This class is thread-safe. */
+final class ClusterStorePeers implements StorePeers {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final ActorSystem<?> system;
+  private final Membership membership;
+  private final PeerActors<StoreRequest> servers;
+  private final String marker;
+
+  ClusterStorePeers(
+      ActorSystem<?> system,
+      Membership membership,
+      PeerActors<StoreRequest> servers,
+      String marker) {
+    this.system = system;
+    this.membership = membership;
+    this.servers = servers;
+    this.marker = marker;
+  }
+
+  @Override
+  public List<NodeId> hosts(String service) {
+    return others(KeyedServices.role(service))
+        .filter(member -> member.roles().contains(StoreVerifier.ROLE))
+        .map(Member::id)
+        .sorted(Comparator.comparingInt(ranks()))
+        .toList();
+  }
+
+  @Override
+  public boolean hasEarlierRelease(String service) {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    return others(KeyedServices.role(service))
+        .filter(member -> !member.roles().contains(StoreVerifier.ROLE))
+        .anyMatch(member -> !snapshot.isStarting(member.id()));
+  }
+
+  /**
+   * Returns whether another member depends on this node to run a cluster singleton, or soon will.
+   * Pekko assigns singletons and shard coordinators to the oldest member with their role, even if
+   * that member has not started them.
+   */
+  boolean isNextSingletonHost() {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    ToIntFunction<NodeId> ranks = ranks();
+    int self = ranks.applyAsInt(snapshot.self());
+    Set<String> roles = membership.view().selfMember().map(Member::roles).orElse(Set.of());
+    for (String role : roles) {
+      List<NodeId> others = others(role).map(Member::id).toList();
+      boolean olderStays =
+          others.stream()
+              .filter(node -> snapshot.candidateNodes().contains(node) || snapshot.isStarting(node))
+              .anyMatch(node -> ranks.applyAsInt(node) < self);
+      if (!others.isEmpty() && !olderStays) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Stream<Member> others(String role) {
+    var view = membership.view();
+    return view.members().stream()
+        .filter(member -> !member.id().equals(view.self()) && member.roles().contains(role));
+  }
+
+  /** Returns the position of each member in the order of joining. */
+  private ToIntFunction<NodeId> ranks() {
+    List<Long> oldestFirst =
+        StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+            .sorted(org.apache.pekko.cluster.Member.ageOrdering())
+            .map(member -> member.uniqueAddress().longUid())
+            .toList();
+    return node -> {
+      int rank = oldestFirst.indexOf(node.incarnation());
+      return rank < 0 ? Integer.MAX_VALUE : rank;
+    };
+  }
+
+  @Override
+  public Map<NodeId, Reply> statuses(List<NodeId> nodes) {
+    Map<NodeId, CompletableFuture<Optional<Reply>>> pending = new HashMap<>();
+    nodes.forEach(node -> pending.put(node, send(node, "")));
+    Map<NodeId, Reply> replies = new HashMap<>();
+    pending.forEach((node, reply) -> await(reply).ifPresent(value -> replies.put(node, value)));
+    return replies;
+  }
+
+  @Override
+  public Optional<Reply> requestMarker(NodeId node, String token) {
+    return await(send(node, token));
+  }
+
+  private CompletableFuture<Optional<Reply>> send(NodeId node, String token) {
+    if (membership.registry().snapshot().unreachable().contains(node)) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return servers
+        .at(node.address())
+        .<Reply>ask(replyTo -> new StoreRequest(marker, token, replyTo), TIMEOUT)
+        .handle((reply, failure) -> Optional.ofNullable(reply))
+        .toCompletableFuture();
+  }
+
+  @SuppressForbidden("the verification runs on the blocking dispatcher, and requests time out")
+  private static Optional<Reply> await(CompletableFuture<Optional<Reply>> reply) {
+    return reply.join();
+  }
+
+  @Override
+  public String name(NodeId node) {
+    return membership
+        .registry()
+        .snapshot()
+        .entry(node)
+        .map(entry -> entry.node().name())
+        .orElse(node.address());
+  }
+}

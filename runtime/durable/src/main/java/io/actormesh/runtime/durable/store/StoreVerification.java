@@ -1,0 +1,225 @@
+package io.actormesh.runtime.durable.store;
+
+import io.actormesh.membership.NodeId;
+import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.durable.store.StoreRequest.Reply;
+import io.actormesh.runtime.durable.store.StoreRequest.Status;
+import io.actormesh.runtime.durable.store.Verdict.Kind;
+import io.actormesh.runtime.state.StoreMarkers;
+import io.actormesh.runtime.state.StoreUnavailableException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides whether a node has the same database as the other hosts of its services. A verified host
+ * writes a new random token into this node's marker, and this node must then read that token from
+ * its own database. A copy of the database therefore fails, and another URL for it passes.
+ *
+ * <p>If no host is verified, the node claims that its database is the right one. It announces the
+ * claim before it requests the statuses, so of two concurrent claimants at least one sees the
+ * other. The one with the lower ID proceeds.
+ *
+ * <p>Attempts block and must not overlap. Any thread may call {@link #status}.
+ */
+final class StoreVerification {
+
+  /** The number of attempts that must miss the token, which allows for replication lag. */
+  private static final int MISSES_TO_REJECT = 3;
+
+  /** The maximum number of hosts whose markers one attempt looks for, for each service. */
+  private static final int MAX_WITNESSES = 3;
+
+  /**
+   * The properties of the verifying node.
+   *
+   * @param services the services whose state the node stores or reads
+   * @param development whether separate H2 databases cause only a warning
+   */
+  record Self(NodeId id, List<String> services, String location, boolean development) {}
+
+  private final Self self;
+  private final StoreMarkers markers;
+  private final StorePeers peers;
+  private final RandomGenerator random;
+  private final Set<String> confirmed = new HashSet<>();
+  private volatile Status status = Status.UNVERIFIED;
+  private String nonce = "";
+  private int misses;
+
+  StoreVerification(Self self, StoreMarkers markers, StorePeers peers, RandomGenerator random) {
+    this.self = self;
+    this.markers = markers;
+    this.peers = peers;
+    this.random = random;
+  }
+
+  Status status() {
+    return status;
+  }
+
+  /**
+   * Runs one attempt. After a success, call it again only if the marker has been lost.
+   *
+   * @throws IllegalStateException if the tables are unusable
+   */
+  Verdict attempt() {
+    try {
+      Verdict verdict = status == Status.VERIFIED ? verifyAgain() : verify();
+      if (verdict.kind() == Kind.VERIFIED) {
+        status = Status.VERIFIED;
+        confirmed.clear();
+      }
+      return verdict;
+    } catch (RuntimeException failure) {
+      withdrawClaim();
+      if (failure instanceof StoreUnavailableException) {
+        return new Verdict(Kind.UNAVAILABLE, String.valueOf(failure.getMessage()));
+      }
+      throw failure;
+    }
+  }
+
+  private Verdict verify() {
+    // A node of an earlier release cannot write a marker. The newer hosts beside it are unverified
+    // too, so they must not reject this node.
+    List<String> services =
+        self.services().stream().filter(service -> !peers.hasEarlierRelease(service)).toList();
+    Map<NodeId, Reply> statuses = peers.statuses(hosts(services));
+    Verdict compared = compare(services, statuses);
+    if (compared.kind() != Kind.VERIFIED) {
+      withdrawClaim();
+      return compared;
+    }
+    if (confirmed.containsAll(self.services())) {
+      return compared;
+    }
+    List<String> open = services.stream().filter(service -> !confirmed.contains(service)).toList();
+    return claim(hosts(open), statuses).orElse(compared);
+  }
+
+  /** Accepts only a database that has the marker again, or that another host vouches for. */
+  private Verdict verifyAgain() {
+    Verdict compared = compare(self.services(), peers.statuses(hosts(self.services())));
+    if (compared.kind() == Kind.MISMATCH || compared.kind() == Kind.FAULTY) {
+      return compared;
+    }
+    return markers.read().isPresent() ? Verdict.VERIFIED : Verdict.replaced(self.location());
+  }
+
+  private List<NodeId> hosts(List<String> services) {
+    return services.stream().flatMap(service -> peers.hosts(service).stream()).distinct().toList();
+  }
+
+  /** Compares the database with that of the verified hosts of each service that has any. */
+  private Verdict compare(List<String> services, Map<NodeId, Reply> statuses) {
+    // A token is reused only while it may be replicating, so that a later copy cannot contain it.
+    if (misses == 0) {
+      nonce = Long.toHexString(random.nextLong());
+    }
+    Verdict result = Verdict.VERIFIED;
+    for (String service : services) {
+      List<NodeId> verified =
+          peers.hosts(service).stream()
+              .filter(host -> has(statuses, host, Status.VERIFIED))
+              .toList();
+      if (!verified.isEmpty() && !confirmed.contains(service)) {
+        Verdict verdict = compare(service, verified);
+        if (verdict.kind() != Kind.VERIFIED) {
+          return verdict;
+        }
+        result = verdict.message().isEmpty() ? result : verdict;
+      }
+    }
+    misses = 0;
+    return result;
+  }
+
+  private Verdict compare(String service, List<NodeId> verified) {
+    String token = nonce + "/" + service;
+    Optional<Verdict> mismatch = Optional.empty();
+    int witnesses = 0;
+    for (NodeId host : verified) {
+      Optional<Reply> reply = peers.requestMarker(host, token).filter(Reply::written);
+      if (reply.isEmpty()) {
+        continue;
+      }
+      String location = reply.get().location();
+      try {
+        if (markers.read().filter(token::equals).isPresent()) {
+          self.services().stream()
+              .filter(each -> peers.hosts(each).contains(host))
+              .forEach(confirmed::add);
+          return Verdict.VERIFIED;
+        }
+      } catch (StoreUnavailableException failure) {
+        misses = 0;
+        return new Verdict(Kind.FAULTY, String.valueOf(failure.getMessage()));
+      }
+      String name = peers.name(host);
+      if (self.development()
+          && StateSettings.isInProcess(self.location())
+          && StateSettings.isInProcess(location)) {
+        markers.create();
+        confirmed.add(service);
+        return Verdict.separateH2(service, self.location(), name, location);
+      }
+      if (mismatch.isEmpty()) {
+        mismatch = Optional.of(Verdict.mismatch(service, self.location(), name, location));
+      }
+      if (++witnesses == MAX_WITNESSES) {
+        break;
+      }
+    }
+    if (mismatch.isEmpty()) {
+      misses = 0;
+      return Verdict.waiting(self.location(), peers.name(verified.get(0)));
+    }
+    return ++misses < MISSES_TO_REJECT ? Verdict.UNDECIDED : mismatch.get();
+  }
+
+  /**
+   * Declares this node's database verified, or returns the verdict that prevents it.
+   *
+   * @param rivals the hosts of the services that have no verified host
+   */
+  private Optional<Verdict> claim(List<NodeId> rivals, Map<NodeId, Reply> statuses) {
+    for (NodeId rival : rivals) {
+      if (!statuses.containsKey(rival)) {
+        withdrawClaim();
+        return Optional.of(Verdict.waiting(self.location(), peers.name(rival)));
+      }
+    }
+    List<NodeId> claimants =
+        rivals.stream().filter(rival -> !has(statuses, rival, Status.UNVERIFIED)).toList();
+    if (claimants.stream().anyMatch(claimant -> claimant.compareTo(self.id()) < 0)) {
+      withdrawClaim();
+      return Optional.of(Verdict.UNDECIDED);
+    }
+    if (status != Status.CLAIMING) {
+      // A node whose database is unreachable must not delay the others with its claim.
+      var unused = markers.read();
+      status = Status.CLAIMING;
+      return Optional.of(verify());
+    }
+    if (!claimants.isEmpty()) {
+      return Optional.of(Verdict.UNDECIDED);
+    }
+    markers.create();
+    return Optional.empty();
+  }
+
+  private void withdrawClaim() {
+    if (status == Status.CLAIMING) {
+      status = Status.UNVERIFIED;
+    }
+  }
+
+  private static boolean has(Map<NodeId, Reply> statuses, NodeId node, Status expected) {
+    Reply reply = statuses.get(node);
+    return reply != null && reply.status() == expected;
+  }
+}
