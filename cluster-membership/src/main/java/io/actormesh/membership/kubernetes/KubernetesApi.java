@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,20 @@ import org.jspecify.annotations.Nullable;
 final class KubernetesApi {
 
   private static final int OK = 200;
+
+  /** The maximum number of resources per response. A pod takes about 33 KB while it is parsed. */
+  private static final int PAGE_SIZE = 200;
+
+  /** A field selector that omits evicted and completed pods, of which there can be thousands. */
+  private static final String UNFINISHED = "status.phase!=Failed,status.phase!=Succeeded";
+
   private static final String JSON = "application/json";
   private static final String METADATA =
       JSON + ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, " + JSON;
   private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  /** The resources of all pages, and the resource version from which a watch continues. */
+  record ResourceList<T>(List<T> items, String version) {}
 
   private final KubernetesSettings settings;
   private final Executor executor;
@@ -50,33 +61,61 @@ final class KubernetesApi {
   }
 
   /**
-   * Returns the pods that match the label selector, regardless of their state. The future fails
-   * with {@link MembershipException} if the API does not respond or rejects the request.
+   * Returns the pods that match the label selector and have not finished. The future fails with
+   * {@link MembershipException} if the API does not respond or rejects the request.
    *
    * @throws MembershipException if the API address or the service account files are missing
    */
   CompletableFuture<List<Pod>> pods(String namespace, String selector, Duration timeout) {
-    return list(ResourceQuery.pods(namespace).with("labelSelector", selector), timeout)
-        .thenApply(
-            list -> {
-              List<Pod> pods = new ArrayList<>();
-              list.path("items").forEach(item -> pods.add(new Pod(item)));
-              return pods;
+    ResourceQuery query =
+        ResourceQuery.pods(namespace)
+            .with("labelSelector", selector)
+            .with("fieldSelector", UNFINISHED);
+    return list(query, Pod::of, timeout).thenApply(ResourceList::items);
+  }
+
+  /**
+   * Lists the resources that match a query, one page at a time. Fails in the same way as {@link
+   * #pods}.
+   *
+   * @param reader extracts the part of a resource that is kept
+   * @param timeout the timeout of each page
+   */
+  <T> CompletableFuture<ResourceList<T>> list(
+      ResourceQuery query, Function<JsonNode, T> reader, Duration timeout) {
+    ResourceQuery paged = query.with("limit", Integer.toString(PAGE_SIZE));
+    return readPages(paged, "", reader, new ArrayList<>(), timeout);
+  }
+
+  private <T> CompletableFuture<ResourceList<T>> readPages(
+      ResourceQuery query,
+      String token,
+      Function<JsonNode, T> reader,
+      List<T> items,
+      Duration timeout) {
+    ResourceQuery request = token.isEmpty() ? query : query.with("continue", token);
+    return send(request, JSON, BodyHandlers.ofString(), timeout)
+        .thenCompose(
+            response -> {
+              JsonNode page = read(query, response);
+              page.path("items").forEach(item -> items.add(reader.apply(item)));
+              String next = page.at("/metadata/continue").asText("");
+              return next.isEmpty()
+                  ? CompletableFuture.completedFuture(
+                      new ResourceList<>(items, page.at("/metadata/resourceVersion").asText("")))
+                  : readPages(query, next, reader, items, timeout);
             });
   }
 
   /**
-   * Returns the list of the resources that match a query. Fails in the same way as {@link #pods}.
+   * Returns the metadata of a pod, or a missing node if it does not exist. The request is a list,
+   * so that it needs no {@code get} permission. The server still reads only this pod.
    */
-  CompletableFuture<JsonNode> list(ResourceQuery query, Duration timeout) {
-    return send(query, JSON, BodyHandlers.ofString(), timeout)
-        .thenApply(response -> read(query, response));
-  }
-
-  /** Returns a list like {@link #list}, whose items have only their metadata. */
-  CompletableFuture<JsonNode> listMetadata(ResourceQuery query, Duration timeout) {
+  CompletableFuture<JsonNode> podMetadata(String namespace, String name, Duration timeout) {
+    ResourceQuery query =
+        ResourceQuery.pods(namespace).with("fieldSelector", "metadata.name=" + name);
     return send(query, METADATA, BodyHandlers.ofString(), timeout)
-        .thenApply(response -> read(query, response));
+        .thenApply(response -> read(query, response).path("items").path(0));
   }
 
   /**

@@ -4,33 +4,52 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 
-/** A pod in a response from the Kubernetes API. */
-record Pod(JsonNode json) {
+/**
+ * The fields of a pod that the discovery of nodes needs.
+ *
+ * @param containers the names of the containers that are not waiting to start
+ */
+record Pod(
+    String name,
+    String address,
+    String phase,
+    boolean deleted,
+    List<Port> ports,
+    List<String> containers) {
 
-  String name() {
-    return json.at("/metadata/name").asText();
-  }
+  /** A container port. */
+  record Port(String name, int number) {}
 
-  String address() {
-    return json.at("/status/podIP").asText();
+  /** Reads a pod in a response from the Kubernetes API. */
+  static Pod of(JsonNode json) {
+    List<Port> ports = new ArrayList<>();
+    for (JsonNode container : json.at("/spec/containers")) {
+      for (JsonNode port : container.path("ports")) {
+        ports.add(new Port(port.path("name").asText(), port.path("containerPort").asInt()));
+      }
+    }
+    List<String> containers = new ArrayList<>();
+    for (JsonNode status : json.at("/status/containerStatuses")) {
+      if (!status.path("state").has("waiting")) {
+        containers.add(status.path("name").asText());
+      }
+    }
+    return new Pod(
+        json.at("/metadata/name").asText(),
+        json.at("/status/podIP").asText(),
+        json.at("/status/phase").asText("Unknown"),
+        json.at("/metadata").has("deletionTimestamp"),
+        ports,
+        containers);
   }
 
   /**
    * Returns the container ports with the given name. A pod without such a port is not treated as a
    * node.
    */
-  List<Integer> ports(String name) {
-    List<Integer> ports = new ArrayList<>();
-    for (JsonNode container : json.at("/spec/containers")) {
-      for (JsonNode port : container.path("ports")) {
-        if (port.path("name").asText().equals(name)) {
-          ports.add(port.path("containerPort").asInt());
-        }
-      }
-    }
-    return ports;
+  List<Integer> ports(String portName) {
+    return ports.stream().filter(port -> port.name().equals(portName)).map(Port::number).toList();
   }
 
   /**
@@ -38,28 +57,21 @@ record Pod(JsonNode json) {
    * reachable.
    */
   Optional<String> unusableReason(Optional<String> portName, Optional<String> container) {
-    String phase = json.at("/status/phase").asText("Unknown");
-    if (json.at("/metadata").has("deletionTimestamp")) {
+    if (deleted) {
       return Optional.of("is being deleted");
     }
     if (!phase.equals("Running")) {
       return Optional.of("is " + phase);
     }
-    if (address().isEmpty()) {
+    if (address.isEmpty()) {
       return Optional.of("has no IP address yet");
     }
-    if (container.isPresent() && !isRunning(container.get())) {
+    if (container.isPresent() && !containers.contains(container.get())) {
       return Optional.of("has no running container named " + container.get());
     }
     if (portName.isPresent() && ports(portName.get()).isEmpty()) {
       return Optional.of("has no port named " + portName.get());
     }
     return Optional.empty();
-  }
-
-  private boolean isRunning(String container) {
-    return StreamSupport.stream(json.at("/status/containerStatuses").spliterator(), false)
-        .filter(status -> status.path("name").asText().equals(container))
-        .anyMatch(status -> !status.path("state").has("waiting"));
   }
 }

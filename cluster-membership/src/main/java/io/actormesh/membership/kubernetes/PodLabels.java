@@ -1,7 +1,6 @@
 package io.actormesh.membership.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -16,14 +15,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The labels of a Service's pods, which its EndpointSlices do not contain. The pods that have
- * appeared since the last read are read with one request. Thread-safe.
+ * The labels of a Service's pods, which its EndpointSlices do not contain. Each new pod is read
+ * once, by name, because the node has no permission to read the Service's selector. Thread-safe.
  */
 final class PodLabels {
 
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
+  /** The maximum number of requests in flight. */
+  private static final int MAX_READS = 8;
+
+  /** The identity of a pod. A StatefulSet reuses the name with a new UID. */
   record PodId(String name, String uid) {}
 
   private final KubernetesApi api;
@@ -31,6 +34,7 @@ final class PodLabels {
   private final Runnable listener;
   private final Executor executor;
   private final Map<PodId, Map<String, String>> labels = new HashMap<>();
+  private Set<PodId> wanted = Set.of();
   private boolean busy;
   private Duration retryDelay = MIN_RETRY_DELAY;
   private @Nullable String failure;
@@ -62,25 +66,20 @@ final class PodLabels {
    * The future never fails.
    */
   synchronized CompletableFuture<Boolean> update(Set<PodId> pods, Duration timeout) {
+    wanted = pods;
     labels.keySet().retainAll(pods);
-    List<PodId> unknown = pods.stream().filter(pod -> !labels.containsKey(pod)).toList();
-    if (unknown.isEmpty()) {
+    if (labels.size() == pods.size()) {
       failure = null;
     }
-    if (busy || unknown.isEmpty()) {
+    if (busy || labels.size() == pods.size()) {
       return CompletableFuture.completedFuture(false);
     }
     busy = true;
-    ResourceQuery all = ResourceQuery.pods(namespace);
-    return CompletableFuture.completedFuture(
-            unknown.size() == 1
-                ? all.with("fieldSelector", "metadata.name=" + unknown.get(0).name())
-                : all)
-        .thenCompose(query -> api.listMetadata(query, timeout))
+    return readUnknown(timeout)
         .handleAsync(
-            (list, thrown) -> {
+            (done, thrown) -> {
               if (thrown == null) {
-                store(unknown, list);
+                onSuccess();
                 resume();
               } else {
                 onFailure(thrown);
@@ -90,12 +89,37 @@ final class PodLabels {
             executor);
   }
 
-  private synchronized void store(List<PodId> pods, JsonNode list) {
-    Map<String, JsonNode> byName = new HashMap<>();
-    list.path("items")
-        .forEach(item -> byName.put(item.path("metadata").path("name").asText(), item));
-    pods.forEach(
-        pod -> labels.put(pod, read(byName.getOrDefault(pod.name(), MissingNode.getInstance()))));
+  /** Reads the unknown pods in batches, until none is left or a request fails. */
+  private synchronized CompletableFuture<Void> readUnknown(Duration timeout) {
+    List<PodId> batch =
+        wanted.stream().filter(pod -> !labels.containsKey(pod)).limit(MAX_READS).toList();
+    if (batch.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return CompletableFuture.allOf(
+            batch.stream().map(pod -> readPod(pod, timeout)).toArray(CompletableFuture<?>[]::new))
+        .thenComposeAsync(
+            done -> {
+              listener.run();
+              return readUnknown(timeout);
+            },
+            executor);
+  }
+
+  private CompletableFuture<Void> readPod(PodId pod, Duration timeout) {
+    // The stage turns an exception, such as for a missing token file, into a failed future.
+    return CompletableFuture.completedFuture(pod.name())
+        .thenCompose(name -> api.podMetadata(namespace, name, timeout))
+        .thenAccept(metadata -> store(pod, read(metadata)));
+  }
+
+  private synchronized void store(PodId pod, Map<String, String> podLabels) {
+    if (wanted.contains(pod)) {
+      labels.put(pod, podLabels);
+    }
+  }
+
+  private synchronized void onSuccess() {
     failure = null;
     retryDelay = MIN_RETRY_DELAY;
   }

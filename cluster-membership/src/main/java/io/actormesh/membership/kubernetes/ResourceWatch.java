@@ -58,7 +58,7 @@ final class ResourceWatch {
    */
   synchronized CompletableFuture<List<JsonNode>> next(Duration timeout) {
     if (failure == null && !isWatching()) {
-      return api.list(query, timeout).thenApply(this::replace);
+      return api.list(query, item -> item, timeout).thenApply(this::replace);
     }
     if (failure == null && watch == null) {
       start(timeout);
@@ -87,13 +87,13 @@ final class ResourceWatch {
                     + " deploy/kubernetes/access.yaml.");
   }
 
-  private synchronized List<JsonNode> replace(JsonNode list) {
+  private synchronized List<JsonNode> replace(KubernetesApi.ResourceList<JsonNode> list) {
     watch = null;
     resources.clear();
-    for (JsonNode item : list.path("items")) {
+    for (JsonNode item : list.items()) {
       resources.put(item.path("metadata").path("name").asText("#" + resources.size()), item);
     }
-    version = versionOf(list);
+    version = list.version();
     listsBeforeWatch = Math.max(0, listsBeforeWatch - 1);
     return take();
   }

@@ -36,7 +36,7 @@ class PodTest {
       })
   void reportsWhyPodIsUnusable(String target, String replacement, String reason)
       throws JsonProcessingException {
-    Pod pod = new Pod(new JsonMapper().readTree(POD.replace(target, replacement)));
+    Pod pod = Pod.of(new JsonMapper().readTree(POD.replace(target, replacement)));
 
     assertThat(pod.unusableReason(Optional.of("contact"), Optional.of("greeter")).orElse(""))
         .isEqualTo(reason);

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -179,6 +180,50 @@ class ApiServerTest {
     nodes.forEach(node -> node.awaitReady(JvmMesh.START_LIMIT));
     JsonNode listed = Http.json(nodes.get(0).adminUri("/mesh/v1/nodes")).path("nodes");
     assertThat(listed).hasSize(3).allMatch(node -> node.path("zone").asText().equals("eu-1a"));
+  }
+
+  @Test
+  @Timeout(value = 6, unit = TimeUnit.MINUTES)
+  void nodeReadsOnlyThePodsOfItsServicesAmong5000Others(JvmMesh mesh) throws Exception {
+    CrowdedNamespace namespace = new CrowdedNamespace(server, client);
+    Path token = Files.writeString(folder.resolve("crowded-token"), namespace.create(5000));
+    namespace.addPods("billing", "billing-1", "billing-2");
+    namespace.addPods("rates", "rates-3", "rates-4");
+    CrowdedNamespace.PodLists before = namespace.podLists();
+    String api = "-Dpekko.discovery.kubernetes-api.";
+    JvmNodeBuilder builder =
+        mesh.node("caller")
+            .env("KUBERNETES_SERVICE_HOST", "127.0.0.1")
+            .env("KUBERNETES_SERVICE_PORT", Integer.toString(server.port()))
+            .jvm("-Xmx256m", "-Dactormesh.external.billing.discovery=kubernetes")
+            .jvm("-Dactormesh.external.rates.discovery=kubernetes")
+            .jvm(api + "api-ca-path=" + server.caCertificate(), api + "api-token-path=" + token)
+            .jvm(api + "pod-namespace=" + CrowdedNamespace.NAME);
+    JvmNode node = mesh.start(List.of(builder)).get(0);
+    awaitVersions(node, "billing", "of-billing-1", "of-billing-2");
+    awaitVersions(node, "rates", "of-rates-3", "of-rates-4");
+
+    namespace.addPods("billing", "billing-5", "billing-6");
+    awaitVersions(node, "billing", "of-billing-1", "of-billing-5", "of-billing-6");
+
+    CrowdedNamespace.PodLists after = namespace.podLists();
+    long bytes = after.bytes() - before.bytes();
+    System.out.printf(
+        Locale.ROOT,
+        "RESULT labels of 6 pods among 5,000 others: %d requests, %d bytes%n",
+        after.requests() - before.requests(),
+        bytes);
+    assertThat(bytes).isBetween(1L, 30_000L);
+    assertThat(node.log()).doesNotContain("OutOfMemoryError");
+  }
+
+  private static void awaitVersions(JvmNode node, String service, String... versions) {
+    await()
+        .atMost(JvmMesh.START_LIMIT)
+        .untilAsserted(
+            () ->
+                assertThat(Http.json(node.adminUri("/mesh/v1/services/" + service)).toString())
+                    .contains(versions));
   }
 
   private static void awaitLogged(List<JvmNode> nodes, String... fragments) {
