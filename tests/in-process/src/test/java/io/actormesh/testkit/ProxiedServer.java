@@ -31,10 +31,14 @@ final class ProxiedServer implements AutoCloseable {
   final AtomicInteger aborted = new AtomicInteger();
   private final Set<String> dropped = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server;
 
   ProxiedServer() throws IOException {
+    this(0);
+  }
+
+  ProxiedServer(int port) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.setExecutor(threads);
     server.createContext("/", this::serve);
     server.start();

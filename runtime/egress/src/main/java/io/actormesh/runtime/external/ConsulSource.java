@@ -12,21 +12,15 @@ import java.util.concurrent.CompletionStage;
 /** The instances of a service in Consul. */
 record ConsulSource(ConsulWatch watch, ExternalSettings settings) implements InstanceSource {
 
-  /** The largest weight that the balancers are designed for. Larger weights are scaled down. */
-  private static final double MAX_WEIGHT = 1000;
-
   @Override
   public CompletionStage<List<ExternalInstance>> lookUp() {
     return watch
         .lookUp()
         .thenApply(
             found -> {
-              double divisor =
-                  Math.max(
-                      1,
-                      found.stream().mapToInt(ConsulInstance::weight).max().orElse(0) / MAX_WEIGHT);
+              int largest = found.stream().mapToInt(ConsulInstance::weight).max().orElse(0);
               return found.stream()
-                  .map(each -> instance(each, (int) Math.ceil(each.weight() / divisor)))
+                  .map(each -> instance(each, Weights.scale(each.weight(), largest)))
                   .toList();
             });
   }
@@ -53,6 +47,7 @@ record ConsulSource(ConsulWatch watch, ExternalSettings settings) implements Ins
         found.warning() ? ExternalInstance.State.DEGRADED : ExternalInstance.State.READY,
         labels.getOrDefault("zone", ""),
         labels.getOrDefault("version", ""),
+        0,
         weight,
         labels);
   }

@@ -143,9 +143,20 @@ final class ExternalEndpoint {
     instance = discovered;
   }
 
-  /** Returns the router's endpoint with the current state. */
-  Endpoint refresh() {
-    endpoint = endpoint.with(currentInfo());
+  /** Returns the instance's tier if this endpoint is ready, and the maximum value otherwise. */
+  int readyTier() {
+    return currentInfo().state() == EndpointState.READY ? instance.tier() : Integer.MAX_VALUE;
+  }
+
+  /**
+   * Returns the router's endpoint with the current state.
+   *
+   * @param activeTier the lowest tier that has a ready endpoint
+   */
+  Endpoint refresh(int activeTier) {
+    Endpoint.EndpointInfo info = currentInfo();
+    boolean standby = info.state() == EndpointState.READY && instance.tier() > activeTier;
+    endpoint = endpoint.with(standby ? info(instance, EndpointState.SERVING, "standby") : info);
     return endpoint;
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * state and health, and publishes the result to the service's route. Thread-safe.
  */
 final class ExternalEndpoints {
+
+  private static final Comparator<ExternalInstance> PREFERENCE =
+      Comparator.comparing(ExternalInstance::state).thenComparingInt(ExternalInstance::tier);
 
   private final ExternalSettings settings;
   private final @Nullable UpstreamTls tls;
@@ -45,11 +49,10 @@ final class ExternalEndpoints {
     if (closed) {
       return;
     }
-    // An address can be listed twice while it moves between EndpointSlices. The better state wins.
+    // An address can be in two SRV records, or in two EndpointSlices while it moves between them.
     Map<HostPort, ExternalInstance> distinct = new HashMap<>();
     for (ExternalInstance instance : instances) {
-      distinct.merge(
-          instance.address(), instance, (a, b) -> a.state().compareTo(b.state()) <= 0 ? a : b);
+      distinct.merge(instance.address(), instance, BinaryOperator.minBy(PREFERENCE));
     }
     List<ExternalEndpoint> removed = new ArrayList<>();
     for (HostPort address : List.copyOf(endpoints.keySet())) {
@@ -73,7 +76,9 @@ final class ExternalEndpoints {
   }
 
   private synchronized void publish() {
-    route.update(endpoints.values().stream().map(ExternalEndpoint::refresh).toList());
+    int activeTier =
+        endpoints.values().stream().mapToInt(ExternalEndpoint::readyTier).min().orElse(0);
+    route.update(endpoints.values().stream().map(each -> each.refresh(activeTier)).toList());
   }
 
   /** Stops the health checks and the reconnection attempts. */

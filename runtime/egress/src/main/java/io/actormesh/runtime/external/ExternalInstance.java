@@ -12,6 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param address the host name or IP address and the port to connect to
  * @param hostName the name for the {@code Host} header and for TLS, unless the settings define one
+ * @param tier the failover rank. Calls go to the lowest tier that has a ready instance
  * @hidden
  */
 @ApiStatus.Internal
@@ -21,6 +22,7 @@ public record ExternalInstance(
     State state,
     String zone,
     String version,
+    int tier,
     int weight,
     Map<String, String> labels) {
 
@@ -46,6 +48,7 @@ public record ExternalInstance(
         State.READY,
         labels.getOrDefault("zone", ""),
         labels.getOrDefault("version", ""),
+        0,
         1,
         labels);
   }
@@ -70,6 +73,7 @@ public record ExternalInstance(
         State.READY,
         endpoint.hasPath("zone") ? endpoint.getString("zone") : "",
         endpoint.hasPath("version") ? endpoint.getString("version") : "",
+        0,
         endpoint.hasPath("weight") ? endpoint.getInt("weight") : 1,
         labels);
   }

@@ -45,6 +45,7 @@ record KubernetesSource(EndpointSlices slices, ExternalSettings settings)
         state,
         endpoint.zone(),
         labels.getOrDefault("app.kubernetes.io/version", labels.getOrDefault("version", "")),
+        0,
         1,
         labels);
   }

@@ -1,54 +1,26 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.runtime.link.LinkLoops;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.AddressedEnvelope;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
-import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
-import io.netty.handler.codec.dns.DnsRawRecord;
-import io.netty.handler.codec.dns.DnsRecord;
-import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponse;
-import io.netty.handler.codec.dns.DnsResponseCode;
-import io.netty.handler.codec.dns.DnsSection;
 import io.netty.resolver.dns.DnsNameResolver;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Sends a DNS question to one name server after another, until one has an answer. Pekko's resolver
  * cannot do this, because it reports every error code as an empty answer. Thread-safe.
  */
-final class NameServers {
+final class NameServers implements DnsLookup.Servers {
 
-  record Question(String name, DnsRecordType type) {}
-
-  /**
-   * An address or a service record.
-   *
-   * @param address the IP address, or the target of an SRV record whose address the server has
-   *     omitted
-   * @param port the port of an SRV record, or 0
-   */
-  record Target(String host, String address, int port, long ttlSeconds) {}
-
-  /**
-   * The outcome of a question.
-   *
-   * @param errors the error of each server, or an empty list if one of them has answered
-   * @param reachable whether any server has responded
-   */
-  record Answer(Question question, List<Target> targets, List<String> errors, boolean reachable) {}
+  /** The maximum number of further queries that one question may need to follow its CNAMEs. */
+  private static final int MAX_ALIASES = 8;
 
   private final ResolverSettings settings;
   private final LinkLoops loops;
@@ -61,16 +33,34 @@ final class NameServers {
     this.loops = loops;
   }
 
-  CompletableFuture<Answer> query(Question question) {
-    return query(preferred, new Answer(question, List.of(), List.of(), false));
+  @Override
+  public CompletableFuture<DnsAnswer> query(DnsQuestion question) {
+    return follow(question, MAX_ALIASES);
   }
 
-  private CompletableFuture<Answer> query(int index, Answer before) {
+  private CompletableFuture<DnsAnswer> follow(DnsQuestion question, int aliasesLeft) {
+    return query(question, preferred, DnsAnswer.failed(List.of(), false))
+        .thenCompose(
+            answer -> {
+              if (answer.alias().isEmpty()) {
+                return CompletableFuture.completedFuture(answer);
+              }
+              String alias = answer.alias().get();
+              if (aliasesLeft == 0) {
+                String error = "the CNAME chain has a loop or is too long at " + alias;
+                return CompletableFuture.completedFuture(DnsAnswer.failed(List.of(error), true));
+              }
+              return follow(new DnsQuestion(alias, question.type()), aliasesLeft - 1)
+                  .thenApply(next -> next.withMaxTtl(answer.ttlSeconds()));
+            });
+  }
+
+  private CompletableFuture<DnsAnswer> query(DnsQuestion question, int index, DnsAnswer before) {
     List<InetSocketAddress> servers = settings.servers();
     if (before.errors().size() == servers.size()) {
       return CompletableFuture.completedFuture(before);
     }
-    return send(servers.get(index), before.question())
+    return send(servers.get(index), question)
         .thenCompose(
             answer -> {
               if (!answer.targets().isEmpty()) {
@@ -79,17 +69,16 @@ final class NameServers {
               return answer.errors().isEmpty()
                   ? CompletableFuture.completedFuture(answer)
                   : query(
+                      question,
                       (index + 1) % servers.size(),
-                      new Answer(
-                          before.question(),
-                          List.of(),
+                      DnsAnswer.failed(
                           Stream.concat(before.errors().stream(), answer.errors().stream())
                               .toList(),
                           before.reachable() || answer.reachable()));
             });
   }
 
-  private CompletableFuture<Answer> send(InetSocketAddress server, Question question) {
+  private CompletableFuture<DnsAnswer> send(InetSocketAddress server, DnsQuestion question) {
     DefaultDnsQuestion message = new DefaultDnsQuestion(question.name(), question.type());
     // A socket per query gives each query a random source port.
     DnsNameResolver resolver = newResolver(server);
@@ -110,16 +99,14 @@ final class NameServers {
         .thenApply(
             envelope -> {
               try {
-                return read(name, question, envelope.content());
+                return DnsAnswer.read(name, question, envelope.content());
               } finally {
                 envelope.release();
               }
             })
         .exceptionally(
             thrown ->
-                new Answer(
-                    question,
-                    List.of(),
+                DnsAnswer.failed(
                     List.of(
                         name
                             + (DnsNameResolver.isTimeoutError(thrown)
@@ -138,71 +125,5 @@ final class NameServers {
         .nameServerProvider(new SingletonDnsServerAddressStreamProvider(server))
         .queryTimeoutMillis(settings.timeout().toMillis())
         .build();
-  }
-
-  private static Answer read(String server, Question question, DnsResponse response) {
-    DnsResponseCode code = response.code();
-    if (response.isTruncated()
-        || !(code.equals(DnsResponseCode.NOERROR) || code.equals(DnsResponseCode.NXDOMAIN))) {
-      return new Answer(
-          question,
-          List.of(),
-          List.of(
-              server + " responded with " + (response.isTruncated() ? "a truncated answer" : code)),
-          true);
-    }
-    Map<String, List<Target>> additional =
-        Stream.of(DnsRecordType.A, DnsRecordType.AAAA)
-            .flatMap(type -> records(response, DnsSection.ADDITIONAL, type))
-            .map(NameServers::address)
-            .collect(Collectors.groupingBy(Target::host));
-    Stream<DnsRawRecord> records = records(response, DnsSection.ANSWER, question.type());
-    Stream<Target> targets =
-        question.type().equals(DnsRecordType.SRV)
-            ? records.flatMap(record -> service(record, additional))
-            : records.map(NameServers::address);
-    return new Answer(question, targets.toList(), List.of(), true);
-  }
-
-  private static Stream<DnsRawRecord> records(
-      DnsResponse response, DnsSection section, DnsRecordType type) {
-    return IntStream.range(0, response.count(section))
-        .<DnsRecord>mapToObj(i -> response.recordAt(section, i))
-        .filter(record -> record.type().equals(type))
-        .map(DnsRawRecord.class::cast);
-  }
-
-  private static Target address(DnsRawRecord record) {
-    return new Target(
-        host(record.name()),
-        NetUtil.bytesToIpAddress(ByteBufUtil.getBytes(record.content())),
-        0,
-        record.timeToLive());
-  }
-
-  /**
-   * Reads an SRV record (RFC 2782), whose port follows its priority and weight. The target "."
-   * means that there is no service.
-   */
-  private static Stream<Target> service(DnsRawRecord record, Map<String, List<Target>> additional) {
-    ByteBuf content = record.content().duplicate().skipBytes(2 * Short.BYTES);
-    int port = content.readUnsignedShort();
-    String host = host(DefaultDnsRecordDecoder.decodeName(content));
-    return host.isEmpty()
-        ? Stream.empty()
-        : additional
-            .getOrDefault(host, List.of(new Target(host, host, 0, record.timeToLive())))
-            .stream()
-            .map(
-                each ->
-                    new Target(
-                        host,
-                        each.address(),
-                        port,
-                        Math.min(record.timeToLive(), each.ttlSeconds())));
-  }
-
-  private static String host(String name) {
-    return name.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);
   }
 }
