@@ -34,7 +34,8 @@ public final class BootstrapConfig {
 
   private static Config discoveryConfig(String method, Config discovery) {
     Map<String, Object> values = new LinkedHashMap<>();
-    if (method.equals(DiscoveredNodes.DNS) && !discovery.getStringList(NAMESERVERS).isEmpty()) {
+    boolean dns = method.equals(DiscoveredNodes.DNS) || discovery.getString("method").equals("dns");
+    if (dns && !discovery.getStringList(NAMESERVERS).isEmpty()) {
       values.put("pekko.io.dns.async-dns.nameservers", discovery.getStringList(NAMESERVERS));
     }
     if (method.equals(DiscoveredNodes.KUBERNETES)) {

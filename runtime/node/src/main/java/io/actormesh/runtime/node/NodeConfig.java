@@ -1,6 +1,8 @@
 package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.membership.cluster.ClusterAddress;
 import io.actormesh.membership.cluster.ClusterConfig;
 import io.actormesh.membership.cluster.ClusterProfile;
@@ -18,6 +20,7 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.config.PekkoOverrides;
+import io.actormesh.runtime.external.DnsNodeDiscovery;
 import io.actormesh.runtime.link.LinkLimits;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkSettings;
@@ -28,6 +31,7 @@ import io.actormesh.runtime.memory.DefaultLimits;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -42,6 +46,12 @@ final class NodeConfig {
   private static final Duration DRAIN_MARGIN = Duration.ofSeconds(5);
 
   private static final Duration BLOCKING_THRESHOLD = Duration.ofMillis(50);
+
+  private static final Config DNS_DISCOVERY =
+      ConfigFactory.parseMap(
+          Map.of(
+              "pekko.discovery." + DnsNodeDiscovery.METHOD + ".class",
+              DnsNodeDiscovery.class.getName()));
 
   private final NodePlan plan;
   private final NodeSettings settings;
@@ -83,7 +93,8 @@ final class NodeConfig {
   Config meshSettings() {
     Config cluster =
         BootstrapConfig.of(formation().method(), discovery())
-            .withFallback(ClusterConfig.of(cluster()));
+            .withFallback(ClusterConfig.of(cluster()))
+            .withFallback(DNS_DISCOVERY);
     return SystemConfig.of(plan, cluster, drainTimeout());
   }
 
@@ -118,7 +129,13 @@ final class NodeConfig {
     if (!cluster.seeds().isEmpty()) {
       return FormationSettings.of(FormationMethod.seeds(seeds()), discovery());
     }
-    return FormationSettings.from(discovery(), cluster.name(), settings.admin().port());
+    Config discovery = discovery();
+    if (discovery.getString("method").equals("dns")) {
+      // The membership module has no DNS client, so it would use Pekko's.
+      discovery =
+          discovery.withValue("method", ConfigValueFactory.fromAnyRef(DnsNodeDiscovery.METHOD));
+    }
+    return FormationSettings.from(discovery, cluster.name(), settings.admin().port());
   }
 
   private Config discovery() {
