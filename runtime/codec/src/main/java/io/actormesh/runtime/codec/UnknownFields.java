@@ -4,10 +4,9 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,9 +30,9 @@ public final class UnknownFields {
   public record Result(byte[] bytes, Set<String> kept, boolean hasUnknown, Set<String> dropped) {}
 
   /** The earlier object of each later one that has been matched. */
-  private final Map<StoredObject, StoredObject> sources = new IdentityHashMap<>();
+  private final Map<StoredObject, StoredObject> sources = new HashMap<>();
 
-  private final Set<StoredObject> used = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<StoredObject> used = new HashSet<>();
 
   private UnknownFields() {}
 

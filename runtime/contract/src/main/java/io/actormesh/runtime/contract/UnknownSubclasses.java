@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class UnknownSubclasses {
 
-  private static final Function<Object, @Nullable Object> IRREPLACEABLE = value -> null;
-
   /** The function that replaces the instances of a class. It returns null if it cannot. */
   private static final ClassValue<Function<Object, @Nullable Object>> REPLACERS =
       new ClassValue<>() {
@@ -80,7 +78,7 @@ public final class UnknownSubclasses {
   private static Function<Object, @Nullable Object> replacerOf(Class<?> type) {
     Class<?> parent = type.getSuperclass();
     if (parent == null || !PlainClasses.isSupported(parent) || parent.isEnum()) {
-      return IRREPLACEABLE;
+      return value -> null;
     }
     Method writeReplace = declaredMethod(type, "writeReplace");
     if (writeReplace != null) {
@@ -91,7 +89,7 @@ public final class UnknownSubclasses {
     if (PlainClasses.isConcrete(parent) && isEmptyAnonymousClass(type)) {
       return fieldCopier(parent);
     }
-    return PlainClasses.isConcrete(parent) && isProxy(type) ? getterCopier(parent) : IRREPLACEABLE;
+    return PlainClasses.isConcrete(parent) && isProxy(type) ? getterCopier(parent) : value -> null;
   }
 
   private static boolean isEmptyAnonymousClass(Class<?> type) {
