@@ -197,7 +197,7 @@ public enum FailureCode {
       503,
       MAYBE,
       "Failed to load or persist the state of the target entity.",
-      "See the error message for the cause. Calls succeed again as soon as the state store"
+      "See the error message for the cause. After an outage, calls succeed as soon as the state store"
           + " recovers."),
   VIEW_UNAVAILABLE(
       "MESH-VIEW-UNAVAILABLE",

@@ -149,7 +149,7 @@ public final class LocalRoundTrips<C> {
   private void report(String part, String problem) {
     if (reported.add(part)) {
       LOG.warn(
-          "The {} of {}/{} {}. It was passed unserialized, because the call is local. To get the"
+          "The {} of {}/{} {}. The call is local, so it continues without serialization. To get the"
               + " remote result in tests, set {} = strict",
           part,
           service,

@@ -78,7 +78,8 @@ public final class ServedService<C> {
     Optional<String> incompatibility =
         SchemaCompatibility.findIncompatibility(operation.schema(), key.schema());
     return incompatibility.isPresent()
-        ? rejectingRoute(RefusalReason.INCOMPATIBLE, incompatibility.get())
+        ? rejectingRoute(
+            RefusalReason.INCOMPATIBLE, incompatibility.get() + " (the other node is the caller)")
         : bind(operation, key.codec());
   }
 
