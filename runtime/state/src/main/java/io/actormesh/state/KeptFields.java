@@ -40,9 +40,11 @@ final class KeptFields {
         codec(serializer, manifest)
             .keepUnknownFields(
                 codec(serializer, stored.manifest()), stored.bytes(), serializer.toBinary(state));
-    result.kept().stream().filter(reportedKept::add).forEach(KeptFields::logKept);
+    result.kept().stream()
+        .filter(field -> reportedKept.add(manifest + " " + field))
+        .forEach(field -> logKept(persistenceId, field));
     result.dropped().stream()
-        .filter(reportedDropped::add)
+        .filter(field -> reportedDropped.add(manifest + " " + field))
         .forEach(field -> logDropped(persistenceId, field));
     return result.hasUnknown()
         ? Optional.of(new Serialized(manifest, result.bytes()))
@@ -53,17 +55,19 @@ final class KeptFields {
     return serializer.findCodec(manifest).orElseThrow();
   }
 
-  private static void logKept(String field) {
+  private static void logKept(String persistenceId, String field) {
     LOG.info(
-        "Keeping the stored field {}, which this release does not have. If it was removed for good,"
-            + " name it in @JsonIgnoreProperties on its type, so that the next write erases it.",
-        field);
+        "Keeping the stored field {} of {}, which this release does not have. If it was removed for good,"
+            + " name it in @JsonIgnoreProperties on its type, so that the next write erases it."
+            + " Further occurrences are not logged.",
+        field,
+        persistenceId);
   }
 
   private static void logDropped(String persistenceId, String field) {
     LOG.warn(
         "Erased the stored field {} of {}, which this release does not have, because the object"
-            + " that contained it was replaced by a different one. A release that has the field"
+            + " that contained it cannot be identified in the new state. A release that has the field"
             + " reads its default. Further occurrences are not logged.",
         field,
         persistenceId);

@@ -65,7 +65,7 @@ final class SchemaLines {
       String before = type.startsWith(CONSTANT) ? "enum" : type;
       boolean converts = now != null && isScalar(type) && TypeChanges.isLossless(before, now);
       if (!lines.contains(line) && !converts && !isRemoved(path)) {
-        problems.add(now == null ? line : line + " (now " + now + ")");
+        problems.add(now == null || !isScalar(type) ? line : line + " (now " + now + ")");
       }
     }
     Set<String> storedLines = new HashSet<>(stored);
@@ -75,6 +75,7 @@ final class SchemaLines {
         (path, shape) -> {
           if (storedLines.contains(path + SEPARATOR + RECORD)) {
             problems.addAll(rejectedDefaults(path, shape, paths));
+            problems.addAll(mergedFields(path, shape, paths));
           }
         });
     return problems;
@@ -111,6 +112,21 @@ final class SchemaLines {
         ? List.of()
         : List.of(
             path + ": the constructor rejects the defaults of the added fields " + added.values());
+  }
+
+  /** Finds the stored fields that one field with an alias would replace together. */
+  private List<String> mergedFields(String path, CompositeShape shape, Set<String> stored) {
+    List<List<String>> aliases = Aliases.ofComponents(shape);
+    List<String> problems = new ArrayList<>();
+    for (int i = 0; i < aliases.size(); i++) {
+      String name = shape.components().get(i).name();
+      List<String> merged =
+          names(name, aliases.get(i)).filter(each -> stored.contains(path + "." + each)).toList();
+      if (merged.size() > 1) {
+        problems.add(path + ": " + name + " can hold only one of the fields " + merged);
+      }
+    }
+    return problems;
   }
 
   private void add(String parent, String name, List<String> aliases, Shape shape) {

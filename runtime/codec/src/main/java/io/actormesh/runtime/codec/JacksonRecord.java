@@ -108,6 +108,9 @@ final class JacksonRecord extends JacksonValue {
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       int position = position(name, next);
       if (position >= 0) {
+        if (read[position] != UNREAD) {
+          unknown = name;
+        }
         readField(in, read, position);
         next = position + 1;
       } else if (name.equals(FieldNote.NAME)) {
@@ -147,7 +150,7 @@ final class JacksonRecord extends JacksonValue {
     if (unread && AbsentValues.acceptsNull(shape, position, wasContainer)) {
       read[position] = null;
     }
-    return position >= 0 || !fields.isUnknown(tag, note);
+    return position >= 0 ? unread : !fields.isUnknown(tag, note);
   }
 
   private int position(String name, int next) {

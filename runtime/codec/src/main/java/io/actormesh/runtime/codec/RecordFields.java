@@ -140,7 +140,10 @@ final class RecordFields {
           lacked || otherVersion
               ? shape.initialOr(i, AbsentValues.defaultValue(components[i].shape()))
               : shape.missing(AbsentValues.missingValue(shape, i, false));
-      ambiguous |= !note.isPresent() && !otherVersion;
+      ambiguous |= !note.isPresent();
+      if (note.isPresent() && !lacked && isPrimitive(i)) {
+        log.onNullAsZero(i);
+      }
       if (lacked && unknown != null) {
         log.onPossibleRename(unknown, i);
       }
@@ -149,7 +152,7 @@ final class RecordFields {
       }
     }
     if (ambiguous && shape.isPlainClass()) {
-      log.onAmbiguousValues(values);
+      log.onAmbiguousValues(values, otherVersion);
     }
     if (drift != null && (unknown != null || note.omitsAny(tag -> isUnknown(tag, note)))) {
       drift.onUnknownField();

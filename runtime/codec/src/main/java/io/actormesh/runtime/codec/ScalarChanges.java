@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,7 +19,7 @@ final class ScalarChanges {
   private final boolean integral;
   private final boolean floating;
 
-  /** Whether the type is stored as text. A byte array can also be read from Base64. */
+  /** Whether the type is stored as text. */
   private final boolean readsText;
 
   ScalarChanges(Shape shape, JacksonValue value) {
@@ -28,7 +29,11 @@ final class ScalarChanges {
     this.parser = ScalarText.parserFor(shape.rawType());
     this.integral = TypeChanges.INTEGERS.contains(name);
     this.floating = name.equals("float") || name.equals("double");
-    this.readsText = !isPrinted() && StoredTag.of(shape) == null && !name.equals("year");
+    this.readsText =
+        !isPrinted()
+            && StoredTag.of(shape) == null
+            && !name.equals("year")
+            && !name.equals("byte-array");
   }
 
   /** Returns whether several texts denote one value, so that parsing one could lose its form. */
@@ -63,7 +68,8 @@ final class ScalarChanges {
     } catch (RuntimeException invalid) {
       throw inconvertible(found);
     }
-    if (isPrinted() && !parsed.toString().equals(text)) {
+    boolean losesOffset = parsed instanceof Instant && !text.endsWith("Z");
+    if (losesOffset || (isPrinted() && !parsed.toString().equals(text))) {
       throw inconvertible(found);
     }
     return parsed;
@@ -91,7 +97,7 @@ final class ScalarChanges {
     if (binary && Double.compare(stored.doubleValue(), converted.doubleValue()) == 0) {
       return converted;
     }
-    if (Double.isFinite(converted.doubleValue())) {
+    if (!binary && Double.isFinite(converted.doubleValue())) {
       BigDecimal written = parseDecimal(stored.toString());
       if (written.compareTo(exact(converted)) == 0
           || written.compareTo(new BigDecimal(converted.toString())) == 0) {

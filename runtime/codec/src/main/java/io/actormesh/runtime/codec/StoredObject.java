@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,6 +39,8 @@ final class StoredObject {
     }
   }
 
+  private static final String ID = "id";
+
   private final CompositeShape shape;
   private final RecordFields rules;
   private final Place place;
@@ -61,7 +64,9 @@ final class StoredObject {
         (name, value) -> {
           int tag = JacksonRecord.tagOf(name);
           int position = rules.position(tag, note);
-          if (position >= 0 && !JacksonRecord.isNullMarker(name)) {
+          if (position >= 0 && isSuperseded(name, shape.components().get(position))) {
+            unknown.put(name, value);
+          } else if (position >= 0 && !JacksonRecord.isNullMarker(name)) {
             Component component = shape.components().get(position);
             Place inner = Place.ROOT.in(component.name());
             known.put(component.name(), scan(component.shape(), value, inner, allRules, children));
@@ -69,6 +74,11 @@ final class StoredObject {
             unknown.put(name, value);
           }
         });
+  }
+
+  /** Returns whether a field has an alias as its name, but is not the component's value. */
+  private boolean isSuperseded(String name, Component component) {
+    return !name.equals(component.name()) && encoded.containsKey(component.name());
   }
 
   private static FieldNote noteOf(Map<String, Object> encoded) {
@@ -121,13 +131,20 @@ final class StoredObject {
         .forEach(
             (name, value) -> {
               if (shape instanceof Shape.Entries entries) {
-                content.put(name, scan(entries.value(), value, place.in(name), rules, found));
+                String key = currentKey(entries.key(), name);
+                content.put(key, scan(entries.value(), value, place.in(key), rules, found));
               } else if (shape instanceof UnionShape union) {
                 UnionShape.Member member = member(union, name);
                 content.put(member.name(), scan(member.shape(), value, place, rules, found));
               }
             });
     return content;
+  }
+
+  private static String currentKey(Shape key, String stored) {
+    return key instanceof Shape.Constants
+        ? MapKeyText.write(MapKeyText.of(key, JacksonFormat.STORED).read(stored))
+        : stored;
   }
 
   private static UnionShape.Member member(UnionShape union, String name) {
@@ -147,9 +164,14 @@ final class StoredObject {
     return children;
   }
 
+  static List<StoredObject> withDescendants(List<StoredObject> objects) {
+    return objects.stream().flatMap(object -> object.withDescendants()).toList();
+  }
+
   /** Returns this object and all objects within it, outer ones first. */
   Stream<StoredObject> withDescendants() {
-    return Stream.concat(Stream.of(this), children.stream().flatMap(StoredObject::withDescendants));
+    return Stream.concat(
+        Stream.of(this), children.stream().flatMap(child -> child.withDescendants()));
   }
 
   /** Returns a key that is equal for objects that the current release cannot tell apart. */
@@ -157,21 +179,32 @@ final class StoredObject {
     return List.of(shape, known);
   }
 
-  /**
-   * Returns a key that an object keeps when it is modified. That is its place, but an element can
-   * move within its collection, and is identified by a field if it has a suitable one.
-   */
-  Object identity() {
-    Object element =
-        place.index() < 0
-            ? place
-            : Stream.concat(
-                    shape.components().stream().filter(each -> each.name().equals("id")),
-                    shape.components().stream().filter(StoredObject::canIdentify))
-                .findFirst()
-                .map(component -> known.get(component.name()))
-                .orElse(place);
-    return List.of(shape, place.path(), element);
+  /** Returns a key that is equal for the objects of one type under one field or map key. */
+  Object location() {
+    return List.of(shape, place.path(), place.index() < 0);
+  }
+
+  /** Returns the type and the value of the field {@code id}, if the object has that field. */
+  Optional<Object> id() {
+    return Optional.ofNullable(known.get(ID)).map(id -> List.of(shape, id));
+  }
+
+  /** Returns the names of the fields that could identify an element, best first. */
+  List<String> identifyingFields() {
+    return Stream.concat(
+            shape.components().stream().filter(each -> each.name().equals(ID)),
+            shape.components().stream().filter(StoredObject::canIdentify))
+        .map(Component::name)
+        .toList();
+  }
+
+  Optional<Object> valueOf(String field) {
+    return Optional.ofNullable(known.get(field));
+  }
+
+  /** Returns the values of the unknown fields, for comparison with those of another object. */
+  Object unknownContent() {
+    return unknown;
   }
 
   private static boolean canIdentify(Component component) {

@@ -3,12 +3,10 @@ package io.actormesh.runtime.codec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -29,11 +27,6 @@ public final class UnknownFields {
   @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on, and never compared.
   public record Result(byte[] bytes, Set<String> kept, boolean hasUnknown, Set<String> dropped) {}
 
-  /** The earlier object of each later one that has been matched. */
-  private final Map<StoredObject, StoredObject> sources = new HashMap<>();
-
-  private final Set<StoredObject> used = new HashSet<>();
-
   private UnknownFields() {}
 
   static Result copy(
@@ -44,68 +37,37 @@ public final class UnknownFields {
       Function<CompositeShape, RecordFields> rules)
       throws IOException {
     Object tree = CborTree.read(to);
-    List<StoredObject> earlierRoots = StoredObject.in(fromShape, CborTree.read(from), rules);
-    List<StoredObject> laterRoots = StoredObject.in(toShape, tree, rules);
-    List<StoredObject> earlier = withDescendants(earlierRoots);
-    List<StoredObject> later = withDescendants(laterRoots);
-
-    UnknownFields matches = new UnknownFields();
-    matches.matchSiblings(earlierRoots, laterRoots);
-    // An object can also move unchanged to another parent, such as the next subtype of a state.
-    matches.match(earlier, later, StoredObject::content);
+    List<StoredObject> earlier = StoredObject.in(fromShape, CborTree.read(from), rules);
+    List<StoredObject> later = StoredObject.in(toShape, tree, rules);
+    Map<StoredObject, StoredObject> sources = ObjectMatcher.match(earlier, later);
 
     Set<String> kept = new TreeSet<>();
     boolean hasUnknown = false;
-    for (Map.Entry<StoredObject, StoredObject> pair : matches.sources.entrySet()) {
+    for (Map.Entry<StoredObject, StoredObject> pair : sources.entrySet()) {
       hasUnknown |= pair.getKey().adoptUnknownFields(pair.getValue());
       pair.getValue().unknownFields().forEach(kept::add);
     }
     Set<String> dropped = new TreeSet<>();
-    if (matches.sources.size() < later.size()) {
-      earlier.stream()
-          .filter(object -> !matches.used.contains(object))
+    Set<Optional<Object>> ids = new HashSet<>(Set.of(Optional.empty()));
+    StoredObject.withDescendants(earlier).forEach(object -> ids.add(object.id()));
+    if (mayHaveLostFields(later, sources.keySet(), ids)) {
+      Set<StoredObject> used = new HashSet<>(sources.values());
+      StoredObject.withDescendants(earlier).stream()
+          .filter(object -> !used.contains(object))
           .flatMap(StoredObject::unknownFields)
           .forEach(dropped::add);
     }
     return new Result(hasUnknown ? CborTree.write(tree) : to, kept, hasUnknown, dropped);
   }
 
-  private static List<StoredObject> withDescendants(List<StoredObject> roots) {
-    return roots.stream().flatMap(StoredObject::withDescendants).toList();
-  }
-
-  /** Matches the objects within two versions of one object, strongest evidence first. */
-  private void matchSiblings(List<StoredObject> earlier, List<StoredObject> later) {
-    match(earlier, later, object -> List.of(object.place().path(), object.content()));
-    match(
-        earlier,
-        later.stream().filter(object -> object.place().isMapValue()).toList(),
-        StoredObject::identity);
-    match(earlier, later, StoredObject::content);
-    match(earlier, later, StoredObject::identity);
-  }
-
-  private void match(
-      List<StoredObject> earlier, List<StoredObject> later, Function<StoredObject, Object> key) {
-    if (later.stream().allMatch(sources::containsKey)) {
-      return;
-    }
-    Map<Object, Deque<StoredObject>> candidates = new HashMap<>();
-    for (StoredObject object : earlier) {
-      if (!used.contains(object)) {
-        candidates.computeIfAbsent(key.apply(object), unused -> new ArrayDeque<>(1)).add(object);
-      }
-    }
-    for (StoredObject object : later) {
-      Deque<StoredObject> same =
-          sources.containsKey(object) ? null : candidates.get(key.apply(object));
-      while (same != null && !same.isEmpty() && !sources.containsKey(object)) {
-        StoredObject source = same.remove();
-        if (used.add(source)) {
-          sources.put(object, source);
-          matchSiblings(source.children(), object.children());
-        }
-      }
-    }
+  /** Returns whether an object has no match, unless it is new because it has a new ID. */
+  private static boolean mayHaveLostFields(
+      List<StoredObject> later, Set<StoredObject> matched, Set<Optional<Object>> earlierIds) {
+    return later.stream()
+        .anyMatch(
+            object ->
+                matched.contains(object)
+                    ? mayHaveLostFields(object.children(), matched, earlierIds)
+                    : earlierIds.contains(object.id()));
   }
 }

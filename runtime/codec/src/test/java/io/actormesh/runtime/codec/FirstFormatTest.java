@@ -26,7 +26,7 @@ class FirstFormatTest {
     String unit = "piece";
   }
 
-  record Sku(@JsonValue String value) {}
+  record Sku(@JsonValue String code) {}
 
   record Paid(@JsonAlias("amount") long cents, UUID order, Sku sku, List<String> notes) {}
 
@@ -71,12 +71,18 @@ class FirstFormatTest {
   }
 
   @Test
+  void fieldWithJsonValueCanBeRenamed() throws IOException {
+    assertThat(read(Sku.class, Map.of("value", "bolt"))).isEqualTo(new Sku("bolt"));
+  }
+
+  @Test
   void currentNameTakesPrecedenceOverAnAliasInAnyOrder() throws IOException {
     for (List<String> names : List.of(List.of("amount", "cents"), List.of("cents", "amount"))) {
       Map<String, Object> fields = new LinkedHashMap<>();
       names.forEach(name -> fields.put(name, name.equals("cents") ? 500L : 5L));
 
       assertThat(read(Paid.class, fields).cents()).isEqualTo(500);
+      assertThat(drift.hasUnknownFields()).isTrue();
     }
   }
 

@@ -27,6 +27,12 @@ class UnknownFieldsTest {
     record Line(int quantity, String sku) {}
 
     record Count(int value) {}
+
+    record Book(List<Payment> payments, List<Task> open, List<Task> done, Task next) {}
+
+    record Payment(String currency, int cents) {}
+
+    record Task(int id, boolean ready) {}
   }
 
   interface New {
@@ -39,6 +45,12 @@ class UnknownFieldsTest {
     record Line(int quantity, String sku, String note) {}
 
     record Count(int value, String lastViewer) {}
+
+    record Book(List<Payment> payments, List<Task> open, List<Task> done, Task next) {}
+
+    record Payment(String currency, int cents, String payer) {}
+
+    record Task(int id, boolean ready, String owner) {}
 
     record Receipt(
         UUID id,
@@ -113,6 +125,53 @@ class UnknownFieldsTest {
         .isEqualTo(new New.Closed(PEAR, APPLE, null));
     assertThat(afterRewrite(new New.Closed(APPLE, PEAR, null), new Old.Closed(pear, apple)))
         .isEqualTo(new New.Closed(PEAR, APPLE, null));
+  }
+
+  private static UnknownFields.Result rewrite(New.Book stored, Old.Book written) {
+    StoredCodec old = codec(Old.Book.class);
+    return old.keepUnknownFields(old, codec(New.Book.class).encode(stored), old.encode(written));
+  }
+
+  private static New.Book book(UnknownFields.Result result) {
+    return (New.Book) codec(New.Book.class).decode(result.bytes());
+  }
+
+  /** Returns the payers after Ann's and Bob's payments are replaced, and then the lost fields. */
+  private static String payers(int anns, int bobs, int... written) {
+    List<New.Payment> stored =
+        List.of(new New.Payment("EUR", anns, "ann"), new New.Payment("EUR", bobs, "bob"));
+    List<Old.Payment> payments =
+        IntStream.of(written).mapToObj(cents -> new Old.Payment("EUR", cents)).toList();
+    UnknownFields.Result result =
+        rewrite(
+            new New.Book(stored, List.of(), List.of(), null),
+            new Old.Book(payments, List.of(), List.of(), null));
+    return book(result).payments().stream().map(New.Payment::payer).toList()
+        + " "
+        + result.dropped();
+  }
+
+  @Test
+  void elementWithoutAUniqueFieldNeverGetsTheFieldsOfAnother() {
+    assertThat(payers(1, 2, 1, 77)).isEqualTo("[ann, bob] []");
+    assertThat(payers(1, 2, 2, 77)).isEqualTo("[bob, null] [Payment.payer]");
+    assertThat(payers(1, 2, 3)).isEqualTo("[null] [Payment.payer]");
+    assertThat(payers(1, 1, 1)).isEqualTo("[null] [Payment.payer]");
+    assertThat(payers(1, 1, 1, 1)).isEqualTo("[ann, bob] []");
+  }
+
+  @Test
+  void idIdentifiesAnObjectWhereverItIs() {
+    New.Task ann = new New.Task(1, false, "ann");
+    UnknownFields.Result result =
+        rewrite(
+            new New.Book(List.of(), List.of(ann), List.of(), new New.Task(2, true, "bob")),
+            new Old.Book(
+                List.of(), List.of(), List.of(new Old.Task(1, true)), new Old.Task(3, true)));
+
+    assertThat(book(result).done()).containsExactly(new New.Task(1, true, "ann"));
+    assertThat(book(result).next()).isEqualTo(new New.Task(3, true, null));
+    assertThat(result.dropped()).isEmpty();
   }
 
   @Test

@@ -53,8 +53,13 @@ public final class Aliases {
   }
 
   private static Stream<String> names(List<Annotation> annotations) {
-    return Stream.of(FormerName.class.getName(), Annotations.JSON_PROPERTY, JACKSON + "JsonAlias")
-        .flatMap(type -> Annotations.texts(annotations, type))
-        .filter(JAVA_NAME.asMatchPredicate());
+    Stream<String> declared =
+        Stream.of(FormerName.class.getName(), Annotations.JSON_PROPERTY, JACKSON + "JsonAlias")
+            .flatMap(type -> Annotations.texts(annotations, type))
+            .filter(JAVA_NAME.asMatchPredicate());
+    // Jackson does not write the name of such a field, so any two versions of it must match.
+    return Annotations.contain(annotations, Annotations.JSON_VALUE)
+        ? Stream.concat(declared, Stream.of("value"))
+        : declared;
   }
 }

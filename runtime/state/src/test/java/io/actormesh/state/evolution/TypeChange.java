@@ -186,7 +186,13 @@ record TypeChange(
         "public record Sku(@JsonValue String value) { public String toString() { return value; } }";
     return List.of(
         new TypeChange(
-            "Change between `T` and `Optional<T>`",
+            "Change between `T` and `Optional<T>`, or `int` and `Integer`",
+            field("Integer", reads(n, n), reads("null", 0)),
+            field("int", reads(n, n)),
+            true,
+            true),
+        new TypeChange(
+            "Change between `T` and `Optional<T>`, or `int` and `Integer`",
             field("String", reads(text(n), "Optional[" + n + "]"), reads("null", "Optional.empty")),
             field(
                 "Optional<String>",
@@ -215,7 +221,7 @@ record TypeChange(
         new TypeChange(
             wider,
             field("float", reads("1.5f", 1.5)),
-            field("double", reads(1.5, 1.5), fails("Math.PI")),
+            field("double", reads(1.5, 1.5), fails("0.1")),
             false,
             true),
         new TypeChange(
@@ -262,7 +268,11 @@ record TypeChange(
             false),
         new TypeChange(
             narrower,
-            field("String", reads(text(time), time), fails(text("soon"))),
+            field(
+                "String",
+                reads(text(time), time),
+                fails(text("soon")),
+                fails(text("2030-01-02T03:04:05+01:00"))),
             field("Instant", reads(instant, time)),
             false,
             false),
