@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -85,7 +86,7 @@ final class VirtualRef extends InternalActorRef implements MinimalActorRef {
 
   /** Returns whether a reference is the temporary reference of a Pekko ask on this node. */
   static boolean isLocalAsk(org.apache.pekko.actor.typed.ActorRef<?> reference) {
-    return Adapter.toClassic(reference) instanceof PromiseActorRef;
+    return ReplyRef.toClassic(reference) instanceof PromiseActorRef;
   }
 
   /** Completes a local ask. Returns false, without a dead letter, if it is already complete. */

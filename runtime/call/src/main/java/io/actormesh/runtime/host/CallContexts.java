@@ -4,7 +4,6 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** Looks up the context of the call that a reply reference belongs to. */
 public final class CallContexts {
@@ -17,7 +16,7 @@ public final class CallContexts {
    * by this process.
    */
   public static Optional<CallContext> of(ActorRef<?> replyTo) {
-    return Adapter.toClassic(replyTo) instanceof ReplyRef ref
+    return ReplyRef.toClassic(replyTo) instanceof ReplyRef ref
         ? Optional.of(ref.context())
         : Optional.empty();
   }

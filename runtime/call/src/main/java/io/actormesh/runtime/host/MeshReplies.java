@@ -98,7 +98,7 @@ public final class MeshReplies {
   }
 
   private static void announce(ActorRef<?> replyTo, CompletionStage<?> result) {
-    if (Adapter.toClassic(replyTo) instanceof ReplyRef local
+    if (ReplyRef.toClassic(replyTo) instanceof ReplyRef local
         && result instanceof CompletableFuture<?> future) {
       // A minimal stage is a CompletableFuture too, but only its copy supports isDone().
       local.call().setPendingReply(future.toCompletableFuture());

@@ -87,13 +87,24 @@ public final class ReplyRef extends InternalActorRef implements MinimalActorRef 
       ActorPath parent = reference.path().parent();
       return parent.equals(parent.root().child("temp"));
     }
-    ActorRef classic = Adapter.toClassic(reference);
+    ActorRef classic = toClassic(reference);
     return classic instanceof ReplyRef || classic instanceof PromiseActorRef;
   }
 
   /** Returns whether the messages to a reference are serialized and sent to another node. */
   public static boolean isRemote(org.apache.pekko.actor.typed.ActorRef<?> reference) {
-    return Adapter.toClassic(reference) instanceof InternalActorRef target && !target.isLocal();
+    return toClassic(reference) instanceof InternalActorRef target && !target.isLocal();
+  }
+
+  /**
+   * Returns the classic form of a reference, or null for Pekko's {@code TestInbox}, which has none.
+   */
+  public static @Nullable ActorRef toClassic(org.apache.pekko.actor.typed.ActorRef<?> reference) {
+    try {
+      return Adapter.toClassic(reference);
+    } catch (UnsupportedOperationException testInbox) {
+      return null;
+    }
   }
 
   public org.apache.pekko.actor.typed.ActorRef<Object> typed() {
