@@ -22,6 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * A mesh of several nodes in this JVM. The nodes are real actor systems that are created with
@@ -40,6 +42,7 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   private final ConditionWait waiter = new ConditionWait(TIMEOUT);
   private final MeshNetwork network = new MeshNetwork(this::nodes);
   private final NavigableMap<Integer, MeshNode> nodesByIndex = new ConcurrentSkipListMap<>();
+  private final ServiceStubs stubs = new ServiceStubs();
   private volatile boolean closed;
 
   private MeshCluster(Spec spec) {
@@ -87,6 +90,44 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public Entities entities(String service) {
     return firstRunning().entities(service);
+  }
+
+  /**
+   * Replaces a service with a new {@link TestProbe}, which receives the messages of all callers on
+   * all nodes. See {@link #stub(ServiceContract, Behavior)}.
+   */
+  public <C> TestProbe<C> stub(ServiceContract<C> contract) {
+    return stubs.addProbe(contract);
+  }
+
+  /**
+   * Replaces a service with one actor, for all callers on all nodes, including existing clients and
+   * the ingress. The service can have any placement, and does not have to be hosted. The stub
+   * applies until it is replaced, until {@link #removeStubs} is called, or until the next test
+   * starts.
+   *
+   * <p>The actor runs in a separate, local actor system. The service's access rules, limits,
+   * traffic rules, retries and deduplication do not apply to it. If it throws a {@code
+   * MeshFailure}, the call fails with the same code. An exception does not stop the actor.
+   */
+  public <C> void stub(ServiceContract<C> contract, Behavior<C> behavior) {
+    stubs.addBehavior(contract, behavior);
+  }
+
+  /**
+   * Replaces a service like {@link #stub(ServiceContract, Behavior)}, but with one actor per entity
+   * key. If no node hosts the service, its key field is unknown, so callers must use {@link
+   * ServiceClient#forKey}.
+   *
+   * @param behavior creates the behavior for a key
+   */
+  public <C> void stubKeyed(ServiceContract<C> contract, Function<String, Behavior<C>> behavior) {
+    stubs.addKeyed(contract, behavior);
+  }
+
+  /** Stops all stubs, so that new calls reach the real services again. */
+  public void removeStubs() {
+    stubs.clear();
   }
 
   /**
@@ -236,16 +277,18 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    stubs.clear();
     nodes().forEach(this::resume);
     await("the termination of all nodes", nodes().stream().map(MeshNode::kill).toList());
     nodesByIndex.keySet().forEach(index -> NodeThreads.remove(spec.threadsName(index)));
   }
 
   /**
-   * Restores the initial state of the mesh: resumes paused nodes, heals the network, drains the
-   * nodes that a test added, and replaces terminated nodes.
+   * Restores the initial state of the mesh: removes stubs, resumes paused nodes, heals the network,
+   * drains the nodes that a test added, and replaces terminated nodes.
    */
   synchronized void restore() {
+    stubs.clear();
     nodes().forEach(this::resume);
     network.heal();
     List<Integer> surplus = nodesByIndex.keySet().stream().filter(p -> p >= spec.nodes()).toList();
@@ -281,7 +324,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
     await(
         "the startup of the nodes",
         vacant.stream()
-            .map(index -> spec.start(index, seeds).thenAccept(node -> onStarted(index, node)))
+            .map(
+                index -> spec.start(index, seeds, stubs).thenAccept(node -> onStarted(index, node)))
             .toList());
   }
 

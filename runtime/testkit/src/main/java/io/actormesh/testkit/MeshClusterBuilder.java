@@ -91,10 +91,11 @@ public final class MeshClusterBuilder {
       IntFunction<Map<String, String>> environment,
       int nodes) {
 
-    CompletionStage<MeshNode> start(int index, List<String> seeds) {
+    CompletionStage<MeshNode> start(int index, List<String> seeds, ServiceStubs stubs) {
       try {
         MeshNodeBuilder node = MeshNode.builder();
         setup.describe(node, index);
+        node.setup(stubs.setup());
         NodeThreads.remove(threadsName(index));
         return node.config(config.withValue(PausableDispatcher.NODE, threads(index)))
             .environment(variables(index, seeds))

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The mesh starts before the first test of the class, which takes a few seconds, and is shut
  * down completely after the last test. The tests share the mesh: before each test, nodes that an
- * earlier test killed or drained are replaced, and nodes that it added are drained. A nested class
- * uses the mesh of its enclosing class unless it has its own annotation.
+ * earlier test killed or drained are replaced, nodes that it added are drained, and its stubs are
+ * removed. A nested class uses the mesh of its enclosing class unless it has its own annotation.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

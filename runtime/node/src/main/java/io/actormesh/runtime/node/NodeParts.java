@@ -9,6 +9,7 @@ import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.router.cluster.CallerEvidence;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.access.StoredDataAccess;
+import io.actormesh.runtime.client.CallStubs;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
@@ -94,7 +95,8 @@ final class NodeParts {
     this.quotas = new QuotaNode(id().address(), timers().nowNanos());
     this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
     this.environment = environment(plan, node, network, quotas, groups);
-    this.clients = started.add("clients", CallLayers.clients(environment), Clients::close);
+    Optional<CallStubs> stubs = plan.system().setup().get(CallStubs.class);
+    this.clients = started.add("clients", CallLayers.clients(environment, stubs), Clients::close);
     var pools =
         MonitoredPools.of(
             system(),

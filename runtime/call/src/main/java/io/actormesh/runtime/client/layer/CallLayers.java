@@ -3,6 +3,7 @@ package io.actormesh.runtime.client.layer;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.client.CallPath;
+import io.actormesh.runtime.client.CallStubs;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.Hedging;
@@ -10,6 +11,7 @@ import io.actormesh.runtime.client.diagnostics.RecentFailures;
 import io.actormesh.runtime.tracing.Tracing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The order of the layers of outbound calls. */
 public final class CallLayers {
@@ -17,6 +19,11 @@ public final class CallLayers {
 
   /** Creates a node's clients. The tracing layer is omitted if tracing is disabled. */
   public static Clients clients(ClientEnvironment environment) {
+    return clients(environment, Optional.empty());
+  }
+
+  /** Creates a node's clients, which send the calls for stubbed services to the given stubs. */
+  public static Clients clients(ClientEnvironment environment, Optional<CallStubs> stubs) {
     Ticker ticker = environment.node().timers();
     Tracing tracing = environment.observation().tracing();
     Hedging hedging = new Hedging(environment);
@@ -38,7 +45,11 @@ public final class CallLayers {
                 failures,
                 environment.observation().tap(),
                 environment.node().name()),
-            new ValidationLayer(),
+            new ValidationLayer()));
+    // Stubs precede mirroring, so that no instance receives a call for a stubbed service.
+    stubs.ifPresent(layers::add);
+    layers.addAll(
+        List.of(
             // Mirroring follows validation, so that no service receives an invalid message.
             new MirrorLayer(environment.node().random(), mirroredCalls),
             // The deadline check precedes admission, so that an expired call takes no permit.
