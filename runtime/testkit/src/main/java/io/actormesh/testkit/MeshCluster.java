@@ -131,6 +131,20 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   }
 
   /**
+   * Returns clients that call from the first running node as if the ingress had authenticated the
+   * given user. The identity applies to the access rules of services, views and entities, to {@code
+   * CallContext.identity()} and to idempotency keys, and nested calls inherit it. The result does
+   * not support {@code external}.
+   *
+   * @param identity the subject of a token or the name of an API key
+   * @throws IllegalArgumentException unless the identity has 1 to 256 characters, no control
+   *     characters, and no leading or trailing whitespace
+   */
+  public ServiceClients as(String identity) {
+    return firstRunning().clientsAs(identity);
+  }
+
+  /**
    * Returns the node with the given index. If that node has been killed or drained and not
    * replaced, returns the terminated node.
    *

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param values the values that reach the serving node unchanged
  * @param idempotencyKey the idempotency key of the calls, or null
  * @param step the identity of the calls within a delivery
+ * @param identity the authenticated user of the calls, or null to use that of the call context
  */
 record CallDefaults(
     @Nullable Duration deadline,
@@ -33,7 +34,8 @@ record CallDefaults(
     @Nullable String owner,
     CallValues values,
     @Nullable String idempotencyKey,
-    DeliveryStep step) {
+    DeliveryStep step,
+    @Nullable String identity) {
 
   static final CallDefaults DEFAULT =
       new CallDefaults(
@@ -46,7 +48,8 @@ record CallDefaults(
           null,
           CallValues.NONE,
           null,
-          DeliveryStep.UNNAMED);
+          DeliveryStep.UNNAMED,
+          null);
 
   CallDefaults withDeadline(Duration newDeadline) {
     return with(copy -> copy.deadline = requirePositive(newDeadline));
@@ -88,6 +91,10 @@ record CallDefaults(
     return with(copy -> copy.step = newStep);
   }
 
+  CallDefaults withIdentity(@Nullable String user) {
+    return with(copy -> copy.identity = user);
+  }
+
   private static Duration requirePositive(Duration deadline) {
     if (deadline.isNegative() || deadline.isZero()) {
       throw new IllegalArgumentException("deadline: " + deadline + " (expected: > 0)");
@@ -113,6 +120,7 @@ record CallDefaults(
     CallValues values = values();
     @Nullable String idempotencyKey = idempotencyKey();
     DeliveryStep step = step();
+    @Nullable String identity = identity();
 
     CallDefaults build() {
       return new CallDefaults(
@@ -125,7 +133,8 @@ record CallDefaults(
           owner,
           values,
           idempotencyKey,
-          step);
+          step,
+          identity);
     }
   }
 }

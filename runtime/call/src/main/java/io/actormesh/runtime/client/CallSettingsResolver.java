@@ -36,7 +36,7 @@ final class CallSettingsResolver {
         now,
         deadline(now, context, source, options, operationPolicy),
         trace(context, source, options),
-        identity(context, options),
+        identity(context, source, options),
         request == null || options.flow() != 0 ? options.flow() : request.flow(),
         request == null ? options.route() : RequestScope.ROUTE,
         baggage(context, source, options),
@@ -96,9 +96,13 @@ final class CallSettingsResolver {
     return context == null || source.detached() ? 0 : context.attempt() - 1;
   }
 
-  private static @Nullable String identity(@Nullable CallContext context, CallOptions options) {
+  private static @Nullable String identity(
+      @Nullable CallContext context, CallDefaults source, CallOptions options) {
     if (options.identity() != null) {
       return options.identity();
+    }
+    if (source.identity() != null) {
+      return source.identity();
     }
     return context == null ? null : context.identity();
   }

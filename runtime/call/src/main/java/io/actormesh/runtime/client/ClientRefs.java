@@ -21,12 +21,15 @@ final class ClientRefs {
 
   /**
    * The part of a reference that its path does not describe. The number of origins is bounded by
-   * the number of contracts and hosted services.
+   * the number of contracts, hosted services and the identities that a test uses.
    *
    * @param owner the calling service, or null if the node itself is the caller
    */
   private record Origin(
-      CallFactory<?> calls, @Nullable String owner, UnaryOperator<Object> unwrap) {}
+      CallFactory<?> calls,
+      @Nullable String owner,
+      @Nullable String identity,
+      UnaryOperator<Object> unwrap) {}
 
   private record Template(RoutedClient<?> client, UnaryOperator<Object> unwrap) {}
 
@@ -62,7 +65,9 @@ final class ClientRefs {
   }
 
   private ActorPath pathOf(RoutedClient<?> client, UnaryOperator<Object> unwrap) {
-    Origin origin = new Origin(client.callFactory(), client.defaults().owner(), unwrap);
+    Origin origin =
+        new Origin(
+            client.callFactory(), client.defaults().owner(), client.defaults().identity(), unwrap);
     String id = ids.get(origin);
     if (id == null) {
       id = ids.computeIfAbsent(origin, absent -> register(client, unwrap));
@@ -75,7 +80,7 @@ final class ClientRefs {
 
   private String register(RoutedClient<?> client, UnaryOperator<Object> unwrap) {
     String owner = client.defaults().owner();
-    CallDefaults defaults = CallDefaults.DEFAULT;
+    CallDefaults defaults = CallDefaults.DEFAULT.withIdentity(client.defaults().identity());
     String id = Integer.toString(lastId.incrementAndGet());
     templates.put(
         id,

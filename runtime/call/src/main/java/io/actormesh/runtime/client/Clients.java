@@ -99,6 +99,12 @@ public final class Clients implements AutoCloseable {
     return client.with(client.defaults().withOwner(parent.service()).onBehalfOf(parent));
   }
 
+  /** Returns a new client whose calls have the given authenticated identity. */
+  public <C> ServiceClient<C> clientAs(ServiceContract<C> contract, String identity) {
+    RoutedClient<C> client = routedClient(contract);
+    return client.with(client.defaults().withIdentity(identity));
+  }
+
   /** Registers the sender of an external service. Must be called at most once per service. */
   public void addExternal(DestinationCalls<?, ?> calls) {
     externals.put(calls.service(), calls);

@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /**
  * Converts the defaults of a client to and from an element of an actor path, such as {@code
- * key=cart-1&deadline=PT2S}. The text omits the owner and the parent call.
+ * key=cart-1&deadline=PT2S}. The text omits the owner, the identity and the parent call.
  */
 final class DefaultsText {
 

@@ -129,6 +129,16 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
     return parts.durable().consumers;
   }
 
+  /**
+   * Returns the clients with which the test kit calls as an authenticated user.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServiceClients clientsAs(String identity) {
+    return new IdentityClients(parts.nodeClients(), parts.name(), identity);
+  }
+
   /** Returns the directory of the mesh's services and their endpoints. */
   public ServiceDirectory services() {
     return parts.directory();

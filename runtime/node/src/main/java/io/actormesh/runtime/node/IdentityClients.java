@@ -1,0 +1,49 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.access.CallOrigin;
+import io.actormesh.runtime.call.Identity;
+import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.entity.Entities;
+import io.actormesh.runtime.external.ExternalClient;
+import io.actormesh.runtime.view.View;
+import io.actormesh.runtime.view.ViewClient;
+
+/**
+ * The clients of a node that call as an authenticated user. Only the test kit creates them.
+ *
+ * @param name the name of the node, which is the caller
+ */
+record IdentityClients(NodeClients node, String name, String identity) implements ServiceClients {
+
+  IdentityClients {
+    Identity.require(identity);
+  }
+
+  @Override
+  public <C> ServiceClient<C> client(ServiceContract<C> contract) {
+    return node.clients().clientAs(contract, identity);
+  }
+
+  @Override
+  public ExternalClient external(String service) {
+    throw new UnsupportedOperationException(
+        "Calls to an external service have no identity. Use MeshCluster.external instead.");
+  }
+
+  @Override
+  public <R> ViewClient<R> view(View<R> view) {
+    return node.views().client(view, node.access(), this::origin);
+  }
+
+  @Override
+  public Entities entities(String service) {
+    return node.entities().apply(service).from(this::origin);
+  }
+
+  private CallOrigin origin() {
+    CallOrigin self = node.access().origin(name, null).get();
+    return new CallOrigin(
+        name, identity, self.node(), self.address(), self.incarnation(), self.certificate());
+  }
+}
