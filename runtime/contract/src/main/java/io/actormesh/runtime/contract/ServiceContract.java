@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,7 @@ public final class ServiceContract<C> {
   private final String name;
   private final Class<C> protocol;
   private final List<Operation<C>> operations;
+  private final Set<Class<?>> internal;
   private final Map<String, Operation<C>> byName;
   private final OperationTable<C> byMessage;
   private final String schema;
@@ -65,8 +67,10 @@ public final class ServiceContract<C> {
       String name,
       Class<C> protocol,
       List<Operation<C>> operations,
+      Set<Class<?>> internal,
       List<TypeConversion> conversions,
       @Nullable Object protoService) {
+    this.internal = internal;
     this.conversions = conversions;
     this.protoService = protoService;
     this.name = name;
@@ -146,6 +150,27 @@ public final class ServiceContract<C> {
   }
 
   /**
+   * Returns whether a message is one that the actor sends only to itself.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean isInternal(Object message) {
+    Class<?> type = message.getClass();
+    return operations.stream().noneMatch(each -> each.message().valueClasses().contains(type))
+        && hasInternalSupertype(type);
+  }
+
+  private boolean hasInternalSupertype(@Nullable Class<?> type) {
+    return type != null
+        && protocol.isAssignableFrom(type)
+        && (Subtypes.isInternal(type, internal)
+            || PlainClasses.isPrivate(type)
+            || hasInternalSupertype(type.getSuperclass())
+            || Stream.of(type.getInterfaces()).anyMatch(this::hasInternalSupertype));
+  }
+
+  /**
    * Returns the descriptor of the gRPC service that this contract implements.
    *
    * @hidden
@@ -162,7 +187,7 @@ public final class ServiceContract<C> {
    */
   @ApiStatus.Internal
   public ServiceContract<C> withProtoService(Object descriptor) {
-    return new ServiceContract<>(name, protocol, operations, conversions, descriptor);
+    return new ServiceContract<>(name, protocol, operations, internal, conversions, descriptor);
   }
 
   @Override
@@ -302,7 +327,8 @@ public final class ServiceContract<C> {
                   findings)
               .read();
       findings.throwIfAny(name);
-      return new ServiceContract<>(name, protocol, operations, List.copyOf(conversions), null);
+      return new ServiceContract<>(
+          name, protocol, operations, Set.copyOf(internal), List.copyOf(conversions), null);
     }
   }
 }

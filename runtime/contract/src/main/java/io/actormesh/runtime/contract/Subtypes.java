@@ -82,10 +82,15 @@ final class Subtypes {
         protocol,
         type -> {
           used.add(type);
-          return excluded.contains(type)
-              || (type.isInterface() && type.getSimpleName().equals("Internal"))
+          return isInternal(type, excluded)
               || (PlainClasses.isPrivate(type) && !listed.contains(type));
         });
+  }
+
+  /** Returns whether a type is declared as internal, or is an interface named {@code Internal}. */
+  static boolean isInternal(Class<?> type, Set<Class<?>> declared) {
+    return declared.contains(type)
+        || (type.isInterface() && type.getSimpleName().equals("Internal"));
   }
 
   private List<Class<?>> of(Class<?> parent, Predicate<Class<?>> isHidden) {

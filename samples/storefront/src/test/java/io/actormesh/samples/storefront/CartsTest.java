@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.samples.storefront.Carts.Contents;
+import io.actormesh.testkit.MeshSerialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,16 +24,15 @@ import org.junit.jupiter.api.Test;
 /** Tests a single cart with Pekko's event sourcing test kit, without a mesh. */
 class CartsTest {
 
-  private static final ActorTestKit KIT = ActorTestKit.create(EventSourcedBehaviorTestKit.config());
+  private static final ActorTestKit KIT =
+      MeshSerialization.testKit(
+          EventSourcedBehaviorTestKit.config(), Carts.CONTRACT, Carts.Event.class, Contents.class);
 
   private final List<String> reminders = new ArrayList<>();
 
   private final EventSourcedBehaviorTestKit<Carts.Command, Carts.Event, Contents> cart =
       EventSourcedBehaviorTestKit.create(
-          KIT.system(),
-          Carts.create("ann", new RecordingReminders()),
-          // The mesh uses its own serializer for persisted events and state.
-          EventSourcedBehaviorTestKit.disabledSerializationSettings());
+          KIT.system(), Carts.create("ann", new RecordingReminders()));
 
   @BeforeEach
   void clearJournal() {
