@@ -43,6 +43,7 @@ final class EntityTables {
   private final List<String> idQueries = new ArrayList<>();
   private final List<String> readQueries = new ArrayList<>();
   private final List<String> deletes = new ArrayList<>();
+  private final List<String> tables = new ArrayList<>();
 
   EntityTables(Config config, Database database, UnaryOperator<String> quote) {
     SqlTemplate journal =
@@ -54,6 +55,8 @@ final class EntityTables {
     // The foreign key of the tag table cascades, so tags are deleted together with their events.
     deletes.add(journal.expand(String.format(Locale.ROOT, DELETE, "event_journal")));
     deletes.add(snapshots.expand(String.format(Locale.ROOT, DELETE, "snapshot")));
+    tables.add(journal.expand("{event_journal}"));
+    tables.add(snapshots.expand("{snapshot}"));
     if (!database.isMySqlDialect()) {
       SqlTemplate states =
           new SqlTemplate(
@@ -61,6 +64,7 @@ final class EntityTables {
       idQueries.add(states.expand(String.format(Locale.ROOT, IDS, "durable_state")));
       readQueries.add(states.expand(STATE));
       deletes.add(states.expand(String.format(Locale.ROOT, DELETE, "durable_state")));
+      tables.add(states.expand("{durable_state}"));
     }
   }
 
@@ -82,6 +86,11 @@ final class EntityTables {
       result.addAll(Jdbc.query(connection, sql, EntityTables::toRow, id, from, limit));
     }
     return result;
+  }
+
+  /** Returns the quoted names of the tables. */
+  List<String> names() {
+    return List.copyOf(tables);
   }
 
   private static Row toRow(ResultSet rows) throws SQLException {

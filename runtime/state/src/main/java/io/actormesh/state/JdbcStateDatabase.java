@@ -176,6 +176,11 @@ final class JdbcStateDatabase implements StateDatabase {
   }
 
   @Override
+  public boolean clear() {
+    return run(connection -> StateDeletion.clear(connection, entities));
+  }
+
+  @Override
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(serverWarnings());
     warnings.addAll(run(positions::warnings));

@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -142,6 +144,22 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    */
   public ServiceClients as(String identity) {
     return firstRunning().clientsAs(identity);
+  }
+
+  /**
+   * Stops all entities and deletes all events, snapshots, durable state, reminders, idempotency
+   * keys, pending events, rows of views and messages of topics. Consumers, views and subscriptions
+   * stay registered, and handle the events that are persisted afterward. Stateless services and
+   * singletons keep running. Calls in flight may take up to 5 seconds to finish.
+   *
+   * @throws IllegalStateException if the database is neither the test kit's in-memory database nor
+   *     one whose URL the test has set in the mesh's {@code config} or {@code environment}; nothing
+   *     is deleted in that case
+   */
+  public synchronized void resetState() {
+    Map<Integer, MeshNode> running = new TreeMap<>(nodesByIndex);
+    running.values().removeIf(node -> !isRunning(node));
+    MeshReset.run(spec, running, waiter);
   }
 
   /**

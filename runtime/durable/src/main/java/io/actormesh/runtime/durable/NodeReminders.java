@@ -36,6 +36,7 @@ public final class NodeReminders {
   private final MeshMarkers markers;
   private final CompletionStage<Void> closed;
   private final Map<String, ReminderSender<?>> senders = new ConcurrentHashMap<>();
+  private volatile boolean suspended;
 
   public NodeReminders(DurableNode node, InstantSource nodeClock) {
     this.node = node;
@@ -119,13 +120,23 @@ public final class NodeReminders {
                     blocking,
                     clock,
                     node.timers(),
-                    ownership::holdsFirstPartition))
+                    () -> !suspended && ownership.holdsFirstPartition()))
         .ifPresent(sender -> senders.put(client.contract().name(), sender));
   }
 
   /** Starts sending the reminders that are due, without waiting for their delivery. */
   public void sendDue() {
     senders.values().forEach(ReminderSender::tick);
+  }
+
+  /** Sets whether this node refrains from sending reminders. */
+  void setSuspended(boolean value) {
+    suspended = value;
+  }
+
+  /** Returns whether no reminder is being read or delivered. */
+  boolean isIdle() {
+    return senders.values().stream().allMatch(ReminderSender::isIdle);
   }
 
   boolean canDeliver(String service, String type) {

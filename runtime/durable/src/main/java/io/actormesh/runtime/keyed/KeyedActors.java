@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +85,9 @@ public final class KeyedActors<C> {
 
   /** A request to release a suspension that was created by {@link Suspend}. */
   record Resume(String key) implements KeyedMessage {}
+
+  /** A request for the keys that have an actor, calls or a restart backoff. */
+  record ListKeys(CompletableFuture<List<String>> keys) implements KeyedMessage {}
 
   /** A request to stop all entities without waiting for their calls. */
   enum StopAll implements KeyedMessage {
@@ -204,6 +208,7 @@ public final class KeyedActors<C> {
         .onMessageEquals(StopAll.NOW, this::onStopAll)
         .onMessage(Suspend.class, this::onSuspend)
         .onMessage(Resume.class, this::onResume)
+        .onMessage(ListKeys.class, this::onListKeys)
         .onMessage(Passivate.class, this::onPassivate)
         .onMessageEquals(Tick.CHECK_SUSPENSIONS, this::pollSuspensions)
         .onMessage(FlushEarlyCalls.class, this::onFlushEarlyCalls)
@@ -607,6 +612,11 @@ public final class KeyedActors<C> {
   private Behavior<KeyedMessage> onResume(Resume command) {
     suspensions.resume(command.key()).forEach(delivery -> admitAfterWait(command.key(), delivery));
     batch.send();
+    return Behaviors.same();
+  }
+
+  private Behavior<KeyedMessage> onListKeys(ListKeys command) {
+    command.keys().complete(List.copyOf(actors.keySet()));
     return Behaviors.same();
   }
 

@@ -261,6 +261,23 @@ public final class PartitionOwnership {
         .whenComplete((result, failure) -> send(new KeyedActors.Resume(key), stopped));
   }
 
+  /** Stops each current entity once it has finished its calls. New entities can still start. */
+  public CompletionStage<?> passivateAll(Executor executor) {
+    ActorRef<KeyedMessage> current = parent;
+    if (current == null) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+    CompletableFuture<List<String>> keys = new CompletableFuture<>();
+    current.tell(new KeyedActors.ListKeys(keys));
+    return keys.thenCompose(
+        all ->
+            CompletableFuture.allOf(
+                all.stream()
+                    .map(key -> whileStopped(key, executor, CompletableFuture::allOf))
+                    .map(CompletionStage::toCompletableFuture)
+                    .toArray(CompletableFuture<?>[]::new)));
+  }
+
   private void send(KeyedMessage command, CompletableFuture<Done> done) {
     ActorRef<KeyedMessage> current = parent;
     if (current == null) {

@@ -31,6 +31,11 @@ public final class OrderedWrites {
     this.blocking = blocking;
   }
 
+  /** Returns whether no operation is running or waiting. */
+  public boolean isIdle() {
+    return last.isEmpty();
+  }
+
   /** Runs an operation after all earlier operations of the same entity have succeeded or failed. */
   public <T> CompletionStage<T> submit(String service, String key, Supplier<T> operation) {
     Entity entity = new Entity(service, key);

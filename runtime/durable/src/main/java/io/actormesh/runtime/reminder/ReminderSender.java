@@ -101,6 +101,11 @@ public final class ReminderSender<C> {
     return isActiveSender.getAsBoolean();
   }
 
+  /** Returns whether no reminder is being read or delivered. */
+  public boolean isIdle() {
+    return !reading.get() && window.inFlight() == 0;
+  }
+
   /** Returns whether a reminder of this type can be delivered. */
   public boolean canDeliver(String type) {
     return messages.supports(type);

@@ -56,6 +56,15 @@ public interface StateDatabase {
   /** Deletes an actor's idempotency keys whose outcome is unknown, and returns their number. */
   int releaseKeys(String persistenceId);
 
+  /**
+   * Deletes all events, snapshots, durable state, reminders, idempotency keys, pending events and
+   * rows of views. The registrations of consumers and views, and the markers of nodes, remain. Only
+   * the test kit calls this method.
+   *
+   * @return whether the database was already empty
+   */
+  boolean clear();
+
   /** Returns the problems that {@link #check} tolerates, because they affect only some features. */
   List<String> warnings();
 

@@ -4,6 +4,7 @@ import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.MeshPolicies;
+import io.actormesh.runtime.durable.StateReset;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.external.ExternalClient;
@@ -137,6 +138,18 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @ApiStatus.Internal
   public ServiceClients clientsAs(String identity) {
     return new IdentityClients(parts.nodeClients(), parts.name(), identity);
+  }
+
+  /**
+   * Returns the steps with which the test kit resets the stored state.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public StateReset stateReset() {
+    DurableParts durable = parts.durable();
+    return new StateReset(
+        durable.node, durable.persistence, durable.consumers, durable.keyed.ownerships());
   }
 
   /** Returns the directory of the mesh's services and their endpoints. */

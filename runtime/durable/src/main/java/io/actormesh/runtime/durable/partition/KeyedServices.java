@@ -123,6 +123,11 @@ public final class KeyedServices {
     return services.containsKey(service);
   }
 
+  /** Returns the partitions of each registered service. */
+  public List<PartitionOwnership> ownerships() {
+    return services.values().stream().map(service -> service.local().ownership()).toList();
+  }
+
   /**
    * Registers a service, so that its partitions can be allocated to this node. Use {@link
    * #whenAllocated} to wait for the allocation.

@@ -39,6 +39,7 @@ final class LocalConsumer {
   private volatile @Nullable String problem;
   private volatile boolean stopped;
   private volatile boolean paused;
+  private boolean suspended;
 
   LocalConsumer(
       ConsumerSettings settings,
@@ -126,7 +127,7 @@ final class LocalConsumer {
   }
 
   private synchronized void run(ConsumedService source, RegisteredConsumer consumer) {
-    if (stopped) {
+    if (stopped || suspended || engine != null) {
       return;
     }
     if (consumer.incompleteKeys() > 0) {
@@ -195,6 +196,25 @@ final class LocalConsumer {
         () -> paused ? new BitSet() : source.held().get(),
         key -> !paused && source.serves().test(key),
         source.decoder());
+  }
+
+  /** Ends the deliveries and discards the engine, including the events that it has buffered. */
+  synchronized CompletionStage<Done> suspend(Duration timeout) {
+    suspended = true;
+    DeliveryEngine running = engine;
+    engine = null;
+    return running == null ? CompletableFuture.completedFuture(Done.done()) : running.stop(timeout);
+  }
+
+  /** Starts a new engine after {@link #suspend}. Blocks. */
+  void resume() {
+    synchronized (this) {
+      suspended = false;
+    }
+    ConsumedService source = service;
+    if (source != null) {
+      register(source);
+    }
   }
 
   Optional<String> warning() {

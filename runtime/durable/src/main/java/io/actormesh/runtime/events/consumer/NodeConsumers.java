@@ -226,6 +226,22 @@ public final class NodeConsumers implements Consumers {
         .thenApply(all -> Done.done());
   }
 
+  /**
+   * Stops all deliveries until {@link #resumeAll}. The stage completes when the deliveries in
+   * flight are acknowledged, or after 5 seconds.
+   */
+  public CompletionStage<?> suspendAll() {
+    return CompletableFuture.allOf(
+        consumers.values().stream()
+            .map(consumer -> consumer.suspend(STOP_TIMEOUT).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Restarts the consumers from the pending events in the database. Blocks. */
+  public void resumeAll() {
+    consumers.values().forEach(LocalConsumer::resume);
+  }
+
   @Override
   public List<ConsumerStats> stats() {
     return consumers.values().stream().map(LocalConsumer::stats).toList();

@@ -1,0 +1,42 @@
+package io.actormesh.state;
+
+import io.actormesh.runtime.state.StateDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The deletion of all stored state between two tests. All methods block. */
+final class StateDeletion {
+
+  private StateDeletion() {}
+
+  /** Implements {@link StateDatabase#clear}. */
+  static boolean clear(Connection connection, EntityTables entities) throws SQLException {
+    // The pending rows come first, because the journal's trigger retains the events they cover.
+    List<String> tables = new ArrayList<>(List.of("actormesh_pending"));
+    if (Tables.exists(connection, ViewSchema.REGISTRY)) {
+      Jdbc.strings(connection, "SELECT table_name FROM " + ViewSchema.REGISTRY)
+          .forEach(table -> tables.add(ViewSchema.quote(table)));
+    }
+    tables.addAll(entities.names());
+    tables.addAll(List.of("actormesh_deferred_deletion", IdempotencySql.TABLE));
+    boolean empty = true;
+    for (String table : tables) {
+      if (Tables.exists(connection, table)) {
+        empty &= delete(connection, table);
+      }
+    }
+    // The markers of nodes and meshes have reserved service names.
+    return delete(connection, ReminderTable.NAME + " WHERE service NOT LIKE '$%'") && empty;
+  }
+
+  /** Returns whether no row existed. An update count would omit the rows that a trigger retains. */
+  private static boolean delete(Connection connection, String rows) throws SQLException {
+    boolean found = Jdbc.exists(connection, "SELECT 1 FROM " + rows);
+    if (found) {
+      Jdbc.update(connection, "DELETE FROM " + rows);
+    }
+    return !found;
+  }
+}
