@@ -69,7 +69,8 @@ class ReminderClockTest {
       reminders =
           new StoredReminders<>(
               Lease.CONTRACT, "id", store, writes, clock, mesh.node(0).system().ignoreRef());
-      sender = new ReminderSender<>(client, "id", store, Runnable::run, clock, timers, () -> true);
+      sender =
+          new ReminderSender<>(client, "id", store, Runnable::run, clock, timers, () -> true, null);
     }
 
     void at(String name, Instant time) {

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @ApiStatus.Internal
-public final class CallAttempt<C> extends OutboundCall {
+public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
 
   private final Call<C> call;
   private final Endpoint endpoint;
@@ -391,7 +391,7 @@ public final class CallAttempt<C> extends OutboundCall {
   public void recordResult(
       @Nullable AttemptFailure failure, int replyBytes, long latencyNanos, long now) {
     FailureCode code = failure == null ? null : failure.code();
-    AttemptResult result = failure == null ? AttemptResult.ANSWERED : failure.result();
+    AttemptResult result = failure == null ? AttemptResult.ANSWERED : resultOf(failure);
     if (unanswered && code == FailureCode.CANCELLED) {
       result = AttemptResult.FAILED;
     }
@@ -427,6 +427,16 @@ public final class CallAttempt<C> extends OutboundCall {
     if (span != null) {
       endSpan(span, failure);
     }
+  }
+
+  /** Returns the result that load balancing and outlier detection record for a failure. */
+  AttemptResult resultOf(AttemptFailure failure) {
+    return failure.result();
+  }
+
+  /** Returns whether the test kit has made this attempt fail. */
+  public boolean hasInjectedFault() {
+    return false;
   }
 
   private void recordCanceledLoser() {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.durable;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.reminder.MeshMarkers;
@@ -120,7 +121,8 @@ public final class NodeReminders {
                     blocking,
                     clock,
                     node.timers(),
-                    () -> !suspended && ownership.holdsFirstPartition()))
+                    () -> !suspended && ownership.holdsFirstPartition(),
+                    FaultSetup.sourceOf(node.system())))
         .ifPresent(sender -> senders.put(client.contract().name(), sender));
   }
 

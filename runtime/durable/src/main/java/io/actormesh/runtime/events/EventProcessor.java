@@ -24,6 +24,14 @@ public interface EventProcessor {
    */
   CompletionStage<?> process(EventBatch batch);
 
+  /**
+   * Processes events like {@link #process}, but omits every step that acknowledges them. The test
+   * kit calls this method to simulate a crash before the acknowledgement.
+   */
+  default CompletionStage<?> processWithoutCommit(EventBatch batch) {
+    return process(batch);
+  }
+
   /** Reports at startup that the entities of the source delete events after a snapshot. */
   default void onSourceDeletesEvents() {}
 }

@@ -72,6 +72,12 @@ final class Delivery<C> implements DeadLetterSuppression {
     return current == null || (current.isFinished() && !current.isSendingReply());
   }
 
+  /** Returns whether the call has finished, or only waits for its single reply to be sent. */
+  boolean isAnswered() {
+    HostedCall<C> current = call;
+    return current == null || (current.isFinished() && !current.streamsReply());
+  }
+
   /** Returns the reply stream, or null if the entity has not replied with a stream. */
   @Nullable HostedStream replyStream() {
     HostedCall<C> current = call;

@@ -7,6 +7,7 @@ import io.actormesh.runtime.host.instance.RunningCalls;
 import io.actormesh.runtime.link.Refusal;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -131,6 +132,20 @@ final class KeyActor<C> {
     boolean finished = canStop(nowNanos);
     streams.removeIf(HostedStream::terminated);
     return finished && streams.isEmpty();
+  }
+
+  /**
+   * Removes the answered calls, and returns whether this entity is idle. A caller's next call can
+   * arrive while the previous reply is still being sent, so {@link #isIdle} alone would depend on
+   * timing.
+   */
+  boolean isIdleAfterReplies(long nowNanos) {
+    for (Iterator<Delivery<C>> each = calls().iterator(); each.hasNext(); ) {
+      if (each.next().isAnswered()) {
+        each.remove();
+      }
+    }
+    return isIdle(nowNanos);
   }
 
   /** Removes and returns the reply streams of this entity. */

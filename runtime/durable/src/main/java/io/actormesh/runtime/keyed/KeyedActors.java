@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.fault.FaultSource;
+import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.HostedService;
 import io.actormesh.runtime.host.actor.CallInterceptor;
@@ -126,6 +128,7 @@ public final class KeyedActors<C> {
   private final KeyReader<C> keys;
   private final @Nullable Deduplication deduplication;
   private final Function<String, Behavior<C>> behavior;
+  private final @Nullable FaultSource faults;
 
   /** The entities by key, in approximately least-recently-used order. */
   private final Map<String, KeyActor<C>> actors = new LinkedHashMap<>();
@@ -146,7 +149,8 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       KeyReader<C> keys,
       Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication) {
+      @Nullable Deduplication deduplication,
+      @Nullable FaultSource faults) {
     this.context = context;
     this.timers = timers;
     this.instance = instance;
@@ -155,6 +159,7 @@ public final class KeyedActors<C> {
     this.keys = keys;
     this.deduplication = deduplication;
     this.behavior = behavior;
+    this.faults = faults;
     ActorRef<KeyedMessage> self = context.getSelf();
     this.earlyCalls =
         new EarlyCalls<>(ownership, partition -> self.tell(new FlushEarlyCalls(partition)));
@@ -174,11 +179,27 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       Function<String, Behavior<C>> behavior,
       @Nullable Deduplication deduplication) {
+    return host(host, contract, ownership, behavior, deduplication, null);
+  }
+
+  /**
+   * Starts hosting a keyed service whose entities the test kit may passivate between calls.
+   *
+   * @param faults the faults of the test kit, or null on any other node and for entities that are
+   *     not persistent
+   */
+  public static <C> CompletionStage<HostedService> host(
+      Host host,
+      ServiceContract<C> contract,
+      PartitionOwnership ownership,
+      Function<String, Behavior<C>> behavior,
+      @Nullable Deduplication deduplication,
+      @Nullable FaultSource faults) {
     KeyReader<C> keys = new KeyReader<>(contract, ownership.field());
     return host.hostKeyed(
         contract,
         ownership::holdsLease,
-        instance -> create(instance, ownership, keys, behavior, deduplication));
+        instance -> create(instance, ownership, keys, behavior, deduplication, faults));
   }
 
   private static <C> Behavior<RunToken> create(
@@ -186,13 +207,21 @@ public final class KeyedActors<C> {
       PartitionOwnership ownership,
       KeyReader<C> keys,
       Function<String, Behavior<C>> behavior,
-      @Nullable Deduplication deduplication) {
+      @Nullable Deduplication deduplication,
+      @Nullable FaultSource faults) {
     return Behaviors.<KeyedMessage>setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
                         new KeyedActors<>(
-                                context, timers, instance, ownership, keys, behavior, deduplication)
+                                context,
+                                timers,
+                                instance,
+                                ownership,
+                                keys,
+                                behavior,
+                                deduplication,
+                                faults)
                             .run()))
         .narrow();
   }
@@ -320,7 +349,19 @@ public final class KeyedActors<C> {
     if (call.oneWay() && !call.ordered()) {
       call.accept();
     }
+    if (faults != null) {
+      injectRecovery(faults, actor, call, now);
+    }
     deliver(actor, delivery, now);
+  }
+
+  /** Passivates an idle entity if a test selects the call, which then runs in the next actor. */
+  private void injectRecovery(FaultSource source, KeyActor<C> actor, HostedCall<C> call, long now) {
+    source
+        .next(Point.ENTITY, instance.service(), call.operation(), actor.key)
+        .filter(fault -> actor.actor != null && !actor.stopping && actor.isIdleAfterReplies(now))
+        .filter(FaultSource.Fault::tryApply)
+        .ifPresent(fault -> stop(actor));
   }
 
   /** Returns the rejection for a key whose entity may run on another node, or null. */

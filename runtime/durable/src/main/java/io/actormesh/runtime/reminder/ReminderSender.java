@@ -6,6 +6,8 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.Rejected;
+import io.actormesh.runtime.fault.FaultSource;
+import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.reminder.SendWindow.Lane;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
@@ -50,6 +52,7 @@ public final class ReminderSender<C> {
   private final Executor blocking;
   private final InstantSource clock;
   private final BooleanSupplier isActiveSender;
+  private final @Nullable FaultSource faults;
   private final ScheduleRepair repair;
   private final SendWindow window = new SendWindow();
   private final AtomicBoolean reading = new AtomicBoolean();
@@ -65,6 +68,7 @@ public final class ReminderSender<C> {
    * @param blocking the executor for blocking calls to the store
    * @param clock the database's clock
    * @param isActiveSender whether this node is currently responsible for sending the reminders
+   * @param faults the faults of the test kit, or null on any other node
    */
   public ReminderSender(
       ServiceClient<C> client,
@@ -73,7 +77,8 @@ public final class ReminderSender<C> {
       Executor blocking,
       InstantSource clock,
       Ticker ticker,
-      BooleanSupplier isActiveSender) {
+      BooleanSupplier isActiveSender,
+      @Nullable FaultSource faults) {
     this.client = client;
     this.messages = new ReminderMessages<>(client.contract(), keyField);
     this.hasKeyField = !keyField.equals(HeldPartitions.NO_FIELD);
@@ -81,6 +86,7 @@ public final class ReminderSender<C> {
     this.blocking = blocking;
     this.clock = clock;
     this.isActiveSender = isActiveSender;
+    this.faults = faults;
     this.repair = new ScheduleRepair(client.contract().name(), store, clock, ticker);
   }
 
@@ -162,19 +168,35 @@ public final class ReminderSender<C> {
   }
 
   private void send(Lane lane, StoredReminder reminder) {
-    if (!window.tryAcquire(lane, reminder.key(), reminder.name())) {
-      return;
+    if (window.tryAcquire(lane, reminder.key(), reminder.name())) {
+      deliver(lane, reminder, reminder.failures() == 0);
     }
+  }
+
+  private void deliver(Lane lane, StoredReminder reminder, boolean firstDelivery) {
     try {
       ReminderMessages.Decoded<C> stored = messages.decode(reminder.type(), reminder.message());
       var unused =
           (hasKeyField ? client : client.forKey(reminder.key()))
               .call(stored.operation(), stored.message(), callOptions())
               .whenCompleteAsync(
-                  (reply, failure) -> onDeliveryCompleted(lane, reminder, failure), blocking);
+                  (reply, failure) -> {
+                    if (failure == null && firstDelivery && injectsRepeat(reminder)) {
+                      deliver(lane, reminder, false);
+                    } else {
+                      onDeliveryCompleted(lane, reminder, failure);
+                    }
+                  },
+                  blocking);
     } catch (RuntimeException e) {
       onDeliveryCompleted(lane, reminder, e);
     }
+  }
+
+  private boolean injectsRepeat(StoredReminder reminder) {
+    return faults != null
+        && faults.tryApplyNext(
+            Point.REMINDER, client.contract().name(), reminder.name(), reminder.key());
   }
 
   /** Names the caller, so that a reminder is not reported as a call that has lost its request. */

@@ -44,13 +44,28 @@ final class ViewWriter implements EventProcessor {
 
   @Override
   public CompletionStage<Done> process(EventBatch batch) {
-    if (batch.registration().incompleteKeys() > 0 && !updates.view().table().fromSnapshots()) {
+    if (isBuildRefused(batch)) {
       // The build is refused. Discarding its events keeps them from piling up in the database.
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<Done> result = new CompletableFuture<>();
     enqueue(unread, new Delivery(batch, batch.first(), false, result));
     return result;
+  }
+
+  /** Runs the folds and discards their row. Blocks. */
+  @Override
+  public CompletionStage<Done> processWithoutCommit(EventBatch batch) {
+    if (isBuildRefused(batch)) {
+      return process(batch);
+    }
+    Delivery delivery = new Delivery(batch, batch.first(), false, new CompletableFuture<>());
+    updates.read(List.of(delivery), folded -> delivery.succeed());
+    return delivery.result();
+  }
+
+  private boolean isBuildRefused(EventBatch batch) {
+    return batch.registration().incompleteKeys() > 0 && !updates.view().table().fromSnapshots();
   }
 
   @Override

@@ -38,13 +38,24 @@ final class HandlerProcessor<E> implements EventProcessor {
   @Override
   public CompletionStage<?> process(EventBatch batch) {
     SelfErasure erasure = new SelfErasure(consumer.settings().service(), batch.key());
+    return handleAll(batch, erasure)
+        .thenCompose(handled -> erasure.runIfRequested(batch.consumer(), batch.last()));
+  }
+
+  /** Omits an erasure that the handler requests, because it would acknowledge the events. */
+  @Override
+  public CompletionStage<?> processWithoutCommit(EventBatch batch) {
+    return handleAll(batch, new SelfErasure(consumer.settings().service(), batch.key()));
+  }
+
+  private CompletionStage<?> handleAll(EventBatch batch, SelfErasure erasure) {
     CompletionStage<?> all = batch.events().isEmpty() ? DONE : handle(batch, 0, erasure);
     for (int i = 1; i < batch.events().size(); i++) {
       int index = i;
       // The previous stage may complete on an event loop, where a handler must not run.
       all = all.thenComposeAsync(previous -> handle(batch, index, erasure), batch.executor());
     }
-    return all.thenCompose(handled -> erasure.runIfRequested(batch.consumer(), batch.last()));
+    return all;
   }
 
   private CompletionStage<?> handle(EventBatch batch, int index, SelfErasure erasure) {

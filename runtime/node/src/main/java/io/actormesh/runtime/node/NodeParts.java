@@ -26,6 +26,7 @@ import io.actormesh.runtime.entity.RoutedEntities;
 import io.actormesh.runtime.external.ExternalEnvironment;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.external.http.HttpTransport;
+import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.host.CallContexts;
@@ -96,7 +97,11 @@ final class NodeParts {
     this.groups = new OwnGroups(plan.settings().node(), plan.policies().groups());
     this.environment = environment(plan, node, network, quotas, groups);
     Optional<CallStubs> stubs = plan.system().setup().get(CallStubs.class);
-    this.clients = started.add("clients", CallLayers.clients(environment, stubs), Clients::close);
+    this.clients =
+        started.add(
+            "clients",
+            CallLayers.clients(environment, stubs, FaultSetup.sourceOf(system())),
+            Clients::close);
     var pools =
         MonitoredPools.of(
             system(),

@@ -20,7 +20,7 @@ import java.util.function.Function;
 /**
  * The innermost layer, which picks an endpoint and sends the call over the link to that endpoint.
  */
-final class AttemptLayer implements CallLayer {
+sealed class AttemptLayer implements CallLayer permits FaultyAttemptLayer {
 
   private final Ticker ticker;
   private final Function<Endpoint, Link> links;
@@ -105,7 +105,7 @@ final class AttemptLayer implements CallLayer {
       return;
     }
     Link link = links.apply(endpoint);
-    CallAttempt<C> attempt = new CallAttempt<>(call, endpoint, link, ticker);
+    CallAttempt<C> attempt = newAttempt(call, endpoint, link, ticker);
     if (!attempt.start()) {
       return;
     }
@@ -113,5 +113,9 @@ final class AttemptLayer implements CallLayer {
       hedging.arm(attempt);
     }
     attempt.send();
+  }
+
+  <C> CallAttempt<C> newAttempt(Call<C> call, Endpoint endpoint, Link link, Ticker clock) {
+    return new CallAttempt<>(call, endpoint, link, clock);
   }
 }

@@ -8,10 +8,12 @@ import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.Hedging;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
+import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.tracing.Tracing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The order of the layers of outbound calls. */
 public final class CallLayers {
@@ -19,11 +21,19 @@ public final class CallLayers {
 
   /** Creates a node's clients. The tracing layer is omitted if tracing is disabled. */
   public static Clients clients(ClientEnvironment environment) {
-    return clients(environment, Optional.empty());
+    return clients(environment, Optional.empty(), null);
   }
 
-  /** Creates a node's clients, which send the calls for stubbed services to the given stubs. */
-  public static Clients clients(ClientEnvironment environment, Optional<CallStubs> stubs) {
+  /**
+   * Creates a node's clients.
+   *
+   * @param stubs the test kit's stubs, which receive the calls for stubbed services
+   * @param seededFaults the faults of the test kit, or null on any other node
+   */
+  public static Clients clients(
+      ClientEnvironment environment,
+      Optional<CallStubs> stubs,
+      @Nullable FaultSource seededFaults) {
     Ticker ticker = environment.node().timers();
     Tracing tracing = environment.observation().tracing();
     Hedging hedging = new Hedging(environment);
@@ -68,8 +78,10 @@ public final class CallLayers {
             new FailoverLayer(environment.node().timers(), environment.node().random()),
             // The endpoint is picked last, so that the choice is based on the most recent load
             // information.
-            new AttemptLayer(
-                ticker, environment.routing().links(), environment.encoding(), hedging, true)));
+            seededFaults == null
+                ? new AttemptLayer(
+                    ticker, environment.routing().links(), environment.encoding(), hedging, true)
+                : FaultyAttemptLayer.create(environment, hedging, seededFaults)));
     return new Clients(environment, new CallPath(layers, hedging), mirroredCalls.stats(), failures);
   }
 

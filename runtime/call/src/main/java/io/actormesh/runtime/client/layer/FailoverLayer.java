@@ -63,7 +63,13 @@ final class FailoverLayer implements CallLayer {
     switch (verdict) {
       case FAIL -> call.fail(failure.toFailure(call));
       case REROUTE -> nextLayer.forward(call);
-      case RETRY -> retry(call, failure, now);
+      case RETRY -> {
+        if (attempt.hasInjectedFault()) {
+          retryInjected(call);
+        } else {
+          retry(call, failure, now);
+        }
+      }
     }
     return true;
   }
@@ -84,6 +90,20 @@ final class FailoverLayer implements CallLayer {
       retryAfterBackoff(call, last, timers.nowNanos());
     }
     return true;
+  }
+
+  /**
+   * Retries a seeded fault of the test kit. The retry is not charged to the budget, which later
+   * tests share.
+   */
+  private void retryInjected(Call<?> call) {
+    if (call.target.route().isStateful()) {
+      // The call would otherwise wait for a change of the registry, which only a real fault causes.
+      call.history.clearTried();
+    }
+    // A backoff would only slow the test down, and could exceed a short deadline.
+    call.history.markBackedOff();
+    nextLayer.forward(call);
   }
 
   private void retry(Call<?> call, AttemptFailure failure, long now) {

@@ -117,6 +117,11 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     return state == CallState.COMPLETED && !replySent && !oneWay();
   }
 
+  /** Returns whether the operation replies with a stream. */
+  public boolean streamsReply() {
+    return binding.streamsReply();
+  }
+
   /** Returns the reply stream, or null if the service has not replied with a stream. */
   public @Nullable HostedStream replyStream() {
     return replyStream;

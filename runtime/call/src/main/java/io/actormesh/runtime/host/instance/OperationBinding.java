@@ -70,6 +70,10 @@ public final class OperationBinding<C> {
     return operation.name();
   }
 
+  boolean streamsReply() {
+    return operation.streamsReply();
+  }
+
   public boolean oneWay() {
     return operation.oneWay();
   }

@@ -19,6 +19,7 @@ import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedDefinition;
@@ -203,7 +204,8 @@ public final class KeyedServices {
                     contract,
                     ownership,
                     factory(name, definition.behavior()),
-                    deduplicated.orElse(null)))
+                    deduplicated.orElse(null),
+                    definition.stores() ? FaultSetup.sourceOf(node.system()) : null))
         .thenApplyAsync(
             hosted -> {
               KeyedCompatibilityCheck.check(

@@ -13,6 +13,8 @@ import io.actormesh.runtime.events.EventProcessor;
 import io.actormesh.runtime.events.ParkedKey;
 import io.actormesh.runtime.events.delivery.DeliveryEnvironment;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.fault.FaultSetup;
+import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.ConsumerStore;
@@ -129,7 +131,10 @@ public final class NodeConsumers implements Consumers {
       ConsumerSettings settings, List<Class<?>> types, EventProcessor processor) {
     boolean sourceStarted = sources.hasStarted(settings.service());
     CompletionStage<ConsumedService> source = sources.get(settings.service());
-    LocalConsumer consumer = new LocalConsumer(settings, processor, environment, blocking);
+    FaultSource faults = FaultSetup.sourceOf(system);
+    EventProcessor receiver =
+        faults == null ? processor : new RepeatingProcessor(processor, settings.service(), faults);
+    LocalConsumer consumer = new LocalConsumer(settings, receiver, environment, blocking);
     if (closed) {
       var unused = consumer.stop(Duration.ZERO);
       return consumer.registered();
