@@ -261,6 +261,35 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   }
 
   /**
+   * Starts injecting all {@linkplain FaultKind kinds of faults} into all services, with a random
+   * seed or the seed in the system property {@code mesh-test.seed}.
+   *
+   * @see #injectFaults(FaultPlan)
+   */
+  @CanIgnoreReturnValue
+  public SeededFaults injectFaults() {
+    return injectFaults(FaultPlan.random());
+  }
+
+  /**
+   * Starts injecting faults that the delivery guarantees allow, and ends any earlier injection.
+   * With {@link MeshTest}, the faults end with the test, and a failed test prints the seed and the
+   * applied faults. Otherwise, close the result and print its {@link SeededFaults#report}.
+   *
+   * <p>A seed repeats the faults, but not the thread schedule.
+   *
+   * @throws IllegalArgumentException if the plan names a service that no running node hosts
+   */
+  @CanIgnoreReturnValue
+  public SeededFaults injectFaults(FaultPlan plan) {
+    return faults().start(plan, nodes());
+  }
+
+  MeshFaults faults() {
+    return spec.faults();
+  }
+
+  /**
    * Shuts down a node gracefully, as SIGTERM does, without losing any call. Returns when the node
    * has terminated.
    */

@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.util.List;
@@ -76,7 +77,8 @@ public final class MeshClusterBuilder {
     // The configuration is parsed first so that a syntax error is reported before any node starts.
     ConfigFactory.parseString(config);
     return MeshCluster.start(
-        new Spec(name, TestNodeConfig.of(name, config), setup, environment, nodes));
+        new Spec(
+            name, TestNodeConfig.of(name, config), setup, environment, nodes, new MeshFaults()));
   }
 
   /**
@@ -89,11 +91,12 @@ public final class MeshClusterBuilder {
       Config config,
       NodeSetup setup,
       IntFunction<Map<String, String>> environment,
-      int nodes) {
+      int nodes,
+      MeshFaults faults) {
 
     CompletionStage<MeshNode> start(int index, List<String> seeds, ServiceStubs stubs) {
       try {
-        MeshNodeBuilder node = MeshNode.builder();
+        MeshNodeBuilder node = MeshNode.builder().setup(new FaultSetup(faults));
         setup.describe(node, index);
         node.setup(stubs.setup());
         NodeThreads.remove(threadsName(index));

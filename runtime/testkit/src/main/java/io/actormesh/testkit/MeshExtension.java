@@ -5,7 +5,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -20,7 +23,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The JUnit extension behind {@link MeshTest}: starts the mesh, injects it and stops it. */
 final class MeshExtension
-    implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, ParameterResolver {
+    implements BeforeAllCallback,
+        BeforeEachCallback,
+        AfterTestExecutionCallback,
+        AfterEachCallback,
+        AfterAllCallback,
+        ParameterResolver {
 
   private static final Namespace NAMESPACE = Namespace.create(MeshExtension.class);
   private static final String MESH = "mesh";
@@ -36,6 +44,34 @@ final class MeshExtension
   @Override
   public void beforeEach(ExtensionContext context) {
     mesh(context).restore();
+    if (mesh(context).faults().latest().filter(faults -> !faults.isClosed()).isPresent()) {
+      throw new ExtensionConfigurationException(
+          "injectFaults was called outside of a test. Seeded faults end with each test, so call it"
+              + " in the test or in a @BeforeEach method.");
+    }
+    mesh(context).faults().clear();
+  }
+
+  /** Ends the seeded faults, so that they do not disturb the {@code @AfterEach} methods. */
+  @Override
+  public void afterTestExecution(ExtensionContext context) {
+    mesh(context).faults().latest().ifPresent(SeededFaults::close);
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    Optional<SeededFaults> injected = mesh(context).faults().latest();
+    mesh(context).faults().clear();
+    injected.ifPresent(
+        faults -> context.getExecutionException().ifPresent(failure -> report(faults, failure)));
+  }
+
+  private static void report(SeededFaults faults, Throwable failure) {
+    System.err.println(faults.report());
+    // A build may hide the output of a test, so the failure's stack trace also has the seed.
+    AssertionError seed = new AssertionError(faults.summary());
+    seed.setStackTrace(new StackTraceElement[0]);
+    failure.addSuppressed(seed);
   }
 
   @Override

@@ -1,0 +1,112 @@
+package io.actormesh.testkit;
+
+import io.actormesh.router.KeyHash;
+import io.actormesh.runtime.fault.FaultSource.Fault;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An injection of faults that {@link MeshCluster#injectFaults} has started. It remains readable
+ * after it has ended. Thread-safe.
+ */
+public final class SeededFaults implements AutoCloseable {
+
+  private static final int MAX_LISTED = 1000;
+
+  private final FaultPlan plan;
+  private final Map<Site, Long> occurrences = new HashMap<>();
+  private final List<String> listed = new ArrayList<>();
+  private long applied;
+  private boolean closed;
+
+  /** The place of a fault. Each site counts its own occurrences, independently of other threads. */
+  private record Site(FaultKind kind, String service, String operation, String key) {
+
+    /**
+     * Returns whether an occurrence has a fault. One in four has, and never two in a row, so a
+     * caller that repeats a failed call makes progress.
+     */
+    boolean hasFault(long seed, long occurrence) {
+      long hash = KeyHash.mix(seed);
+      for (String part : List.of(kind.name(), service, operation, key)) {
+        hash = KeyHash.mix(hash + KeyHash.of(part));
+      }
+      return KeyHash.mix(hash + occurrence) < 0 && KeyHash.mix(hash + occurrence - 1) >= 0;
+    }
+
+    String describe(long occurrence) {
+      String entity = key.isEmpty() ? "" : ", key " + key;
+      return kind + " " + service + "/" + operation + entity + ", occurrence " + occurrence;
+    }
+  }
+
+  SeededFaults(FaultPlan plan) {
+    this.plan = plan;
+  }
+
+  /** Returns the seed, for {@link FaultPlan#seeded} or the system property. */
+  public long seed() {
+    return plan.seed();
+  }
+
+  /**
+   * Returns a text with the seed and the faults that have been applied so far, one per line and in
+   * their order. It lists at most 1,000 faults. The format may change between releases.
+   */
+  public synchronized String report() {
+    StringBuilder text = new StringBuilder(summary());
+    listed.forEach(line -> text.append("\n  ").append(line));
+    if (applied > listed.size()) {
+      text.append("\n  and ").append(applied - listed.size()).append(" more");
+    }
+    return text.toString();
+  }
+
+  /** Ends the injection. Retries and redeliveries that its faults have caused still complete. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    occurrences.clear();
+  }
+
+  synchronized String summary() {
+    return "Seeded faults: "
+        + applied
+        + " applied with seed "
+        + seed()
+        + ". Replay them with -D"
+        + FaultPlan.SEED_PROPERTY
+        + "="
+        + seed()
+        + ". The seed repeats the faults, but not the thread schedule.";
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
+  /** Counts an occurrence, and returns its fault if it has one. */
+  synchronized Optional<Fault> next(FaultKind kind, String service, String operation, String key) {
+    if (closed || !plan.includes(kind, service)) {
+      return Optional.empty();
+    }
+    Site site = new Site(kind, service, operation, key);
+    long occurrence = occurrences.merge(site, 1L, Long::sum);
+    return site.hasFault(seed(), occurrence)
+        ? Optional.of(() -> tryRecord(site, occurrence))
+        : Optional.empty();
+  }
+
+  private synchronized boolean tryRecord(Site site, long occurrence) {
+    if (closed) {
+      return false;
+    }
+    if (++applied <= MAX_LISTED) {
+      listed.add(site.describe(occurrence));
+    }
+    return true;
+  }
+}
