@@ -37,6 +37,10 @@ class StateSerializerTest {
   private static final First.Added ADDED = new First.Added("tea", 2);
   private static final String VERSION_1 = "bf656164646564bf646974656d6374656165636f756e7402ffff";
 
+  /** The same value with the tag of a subtype and the field {@code !}, which version 1 skips. */
+  private static final String VERSION_2 =
+      "d9a303bf656164646564bf61214102646974656d6374656165636f756e7402ffff";
+
   private final StateSerializer first = serializerFor(First.Event.class);
   private final StateSerializer later = serializerFor(Later.Event.class);
   private final byte[] stored = HexFormat.of().parseHex(VERSION_1);
@@ -46,10 +50,10 @@ class StateSerializerTest {
   }
 
   @Test
-  void storedFormatMatchesVersionOne() throws Exception {
+  void writesVersionTwoAndReadsVersionOne() throws Exception {
     assertThat(first.identifier()).isEqualTo(7_355_026);
     assertThat(first.manifest(ADDED)).isEqualTo(MANIFEST);
-    assertThat(HexFormat.of().formatHex(first.toBinary(ADDED))).isEqualTo(VERSION_1);
+    assertThat(HexFormat.of().formatHex(first.toBinary(ADDED))).isEqualTo(VERSION_2);
     assertThat(first.fromBinary(stored, MANIFEST)).isEqualTo(ADDED);
   }
 
