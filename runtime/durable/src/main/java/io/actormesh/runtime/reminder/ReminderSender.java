@@ -136,6 +136,7 @@ public final class ReminderSender<C> {
   private void read() {
     try {
       failures.logIfDue(clock.millis());
+      window.beginRead();
       String service = client.contract().name();
       long now = clock.millis();
       // The queries also return reminders that are already in flight, so the row limits are

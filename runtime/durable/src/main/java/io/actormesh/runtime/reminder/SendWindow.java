@@ -1,7 +1,9 @@
 package io.actormesh.runtime.reminder;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Limits the number of in-flight reminders of a service, using two separate sets of slots called
@@ -31,6 +33,10 @@ final class SendWindow {
   private record Id(String key, String name) {}
 
   private final Map<Id, Lane> inFlight = new HashMap<>();
+
+  /** The reminders that the current query may return although their delivery has completed. */
+  private final Set<Id> releasedDuringRead = new HashSet<>();
+
   private int main;
   private int express;
   private int expressLimit;
@@ -43,6 +49,11 @@ final class SendWindow {
     expressLimit = Math.min(LANE_SIZE, express + EXPRESS_SLOTS_PER_TICK);
   }
 
+  /** Marks the start of a query, whose result reflects all deliveries that have completed. */
+  synchronized void beginRead() {
+    releasedDuringRead.clear();
+  }
+
   synchronized int inFlight() {
     return inFlight.size();
   }
@@ -51,9 +62,15 @@ final class SendWindow {
     return lane == Lane.MAIN ? LANE_SIZE - main : Math.max(0, expressLimit - express);
   }
 
-  /** Acquires a slot. Returns false if the lane is full or the reminder is already in flight. */
+  /**
+   * Acquires a slot. Returns false if the lane is full, or if the reminder has been in flight at
+   * any time since {@link #beginRead}.
+   */
   synchronized boolean tryAcquire(Lane lane, String key, String name) {
-    if (availableSlots(lane) == 0 || inFlight.putIfAbsent(new Id(key, name), lane) != null) {
+    Id id = new Id(key, name);
+    if (availableSlots(lane) == 0
+        || releasedDuringRead.contains(id)
+        || inFlight.putIfAbsent(id, lane) != null) {
       return false;
     }
     adjustCount(lane, 1);
@@ -61,7 +78,9 @@ final class SendWindow {
   }
 
   synchronized void release(String key, String name) {
-    Lane lane = inFlight.remove(new Id(key, name));
+    Id id = new Id(key, name);
+    releasedDuringRead.add(id);
+    Lane lane = inFlight.remove(id);
     if (lane != null) {
       adjustCount(lane, -1);
     }

@@ -1,0 +1,23 @@
+package io.actormesh.runtime.reminder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.runtime.reminder.SendWindow.Lane;
+import org.junit.jupiter.api.Test;
+
+/** Tests a delivery that completes while the due reminders are being read. */
+class SendWindowReadTest {
+
+  @Test
+  void reminderThatCompletesDuringQueryIsSentAgainOnlyIfLaterQueryReturnsIt() {
+    SendWindow window = new SendWindow();
+    assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isTrue();
+
+    window.beginRead();
+    window.release("ann", "report");
+    assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isFalse();
+
+    window.beginRead();
+    assertThat(window.tryAcquire(Lane.MAIN, "ann", "report")).isTrue();
+  }
+}
