@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.EventOrigins;
 import io.actormesh.runtime.state.StoringService;
@@ -64,7 +65,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   final PooledStatements statements = new PooledStatements(db());
 
   private final DatabaseBreaker breaker = new DatabaseBreaker(context().system().scheduler());
-  private final InstantSource clock = InstantSource.system();
+  private final InstantSource clock = ApplicationClock.of(context().system());
   private final IdempotencyWrites keys = IdempotencyWrites.get(context().system());
   private final EventOrigins origins = EventOrigins.of(context().system());
   private final CommitListeners listeners = CommitListeners.of(context().system());

@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,9 +30,8 @@ public final class H2JournalTrigger implements Trigger {
       """;
 
   /** The zero-based positions of the journal's columns, whose names are configurable. */
-  private record Columns(int persistenceId, int sequenceNumber, int deleted) {}
+  private record Columns(int persistenceId, int sequenceNumber, int deleted, int timestamp) {}
 
-  private final InstantSource clock = InstantSource.system();
   private String schema = "";
   private String table = "";
   private volatile @Nullable Columns columns;
@@ -60,23 +58,21 @@ public final class H2JournalTrigger implements Trigger {
     if (oldRow != null) {
       retain(connection, at, oldRow);
     } else if (newRow != null && !(Boolean) newRow[at.deleted()]) {
-      capture(connection, (String) newRow[at.persistenceId()], (Long) newRow[at.sequenceNumber()]);
+      long since = newRow[at.timestamp()] instanceof Long millis ? millis : 0;
+      capture(
+          connection,
+          (String) newRow[at.persistenceId()],
+          (Long) newRow[at.sequenceNumber()],
+          since);
     }
   }
 
-  private void capture(Connection connection, String id, long number) throws SQLException {
+  private void capture(Connection connection, String id, long number, long since)
+      throws SQLException {
     for (RegisteredConsumer consumer : ConsumerRegistry.of(connection, id)) {
       String key = consumer.source().keyOf(id);
       int partition = consumer.source().partitionOf(key);
-      Jdbc.update(
-          connection,
-          INSERT_PENDING,
-          consumer.id(),
-          partition,
-          key,
-          number,
-          number,
-          clock.millis());
+      Jdbc.update(connection, INSERT_PENDING, consumer.id(), partition, key, number, number, since);
     }
   }
 
@@ -102,7 +98,10 @@ public final class H2JournalTrigger implements Trigger {
     return known;
   }
 
-  /** Finds the two columns of the primary key and the only boolean column. */
+  /**
+   * Finds the two columns of the primary key, the only boolean column, and the write timestamp,
+   * which is the first BIGINT column after the sequence number.
+   */
   private Columns findColumns(Connection connection) throws SQLException {
     Map<Integer, String> primaryKey = new HashMap<>();
     try (ResultSet keys = connection.getMetaData().getPrimaryKeys(null, schema, table)) {
@@ -112,15 +111,22 @@ public final class H2JournalTrigger implements Trigger {
     }
     try (Statement statement = connection.createStatement();
         ResultSet empty = statement.executeQuery("SELECT * FROM " + name() + " WHERE FALSE")) {
-      int deleted = 0;
-      while (empty.getMetaData().getColumnType(deleted + 1) != Types.BOOLEAN) {
-        deleted++;
-      }
+      int sequenceNumber = empty.findColumn(primaryKey.get(2)) - 1;
       return new Columns(
           empty.findColumn(primaryKey.get(1)) - 1,
-          empty.findColumn(primaryKey.get(2)) - 1,
-          deleted);
+          sequenceNumber,
+          findColumn(empty, Types.BOOLEAN, 0),
+          findColumn(empty, Types.BIGINT, sequenceNumber + 1));
     }
+  }
+
+  /** Returns the position of the first column of a type, starting at a zero-based position. */
+  private static int findColumn(ResultSet rows, int type, int from) throws SQLException {
+    int position = from;
+    while (rows.getMetaData().getColumnType(position + 1) != type) {
+      position++;
+    }
+    return position;
   }
 
   private String name() {

@@ -1,6 +1,8 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
+import java.math.BigDecimal;
 
 /**
  * The schema and the statements of the table of idempotency keys. In a PostgreSQL statement that
@@ -133,6 +135,20 @@ final class IdempotencySql {
     };
   }
 
+  /**
+   * Returns a statement that compares expiry times with the database's time plus the offset of the
+   * application clock. The statements that store an expiry time get the offset in their retention
+   * parameter instead.
+   */
+  static String shifted(String statement, ApplicationClock clock) {
+    long offset = clock.offsetMillis();
+    return offset == 0
+        ? statement
+        : statement.replace(
+            "CURRENT_TIMESTAMP",
+            "(CURRENT_TIMESTAMP + INTERVAL '" + BigDecimal.valueOf(offset, 3) + "' SECOND)");
+  }
+
   /** Returns whether the statements take arrays. */
   boolean batches() {
     return postgresql;
@@ -184,7 +200,7 @@ final class IdempotencySql {
     return postgresql
         ? """
         DELETE FROM actormesh_idempotency_key WHERE ctid = ANY (ARRAY(
-          SELECT ctid FROM actormesh_idempotency_key WHERE expires <= now()
+          SELECT ctid FROM actormesh_idempotency_key WHERE expires <= CURRENT_TIMESTAMP
             ORDER BY expires LIMIT ? FOR UPDATE SKIP LOCKED))
         """
         : "DELETE FROM " + TABLE + " WHERE expires <= CURRENT_TIMESTAMP FETCH FIRST ? ROWS ONLY";

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore.Found;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
@@ -25,12 +26,14 @@ final class IdempotencyTable {
   private static final List<Status> STATUSES =
       List.of(Status.POSSIBLY_APPLIED, Status.APPLIED, Status.REPLIED, Status.REJECTED);
 
+  private final ApplicationClock clock;
   private final boolean batches;
   private final String find;
   private final String insert;
   private final String update;
 
-  IdempotencyTable(IdempotencySql sql) {
+  IdempotencyTable(IdempotencySql sql, ApplicationClock clock) {
+    this.clock = clock;
     this.batches = sql.batches();
     this.find = sql.find();
     this.insert = sql.insert();
@@ -38,7 +41,8 @@ final class IdempotencyTable {
   }
 
   /** Returns the parameters with which the statements insert an entry. */
-  static List<Object> values(KeyEntry entry, byte[] hash, Duration retention) {
+  static List<Object> values(
+      KeyEntry entry, byte[] hash, Duration retention, ApplicationClock clock) {
     return List.of(
         entry.id().persistenceId(),
         hash,
@@ -47,7 +51,7 @@ final class IdempotencyTable {
         KeyRows.fingerprint(entry),
         STATUSES.indexOf(entry.status()),
         KeyRows.reply(entry),
-        retention.toMillis());
+        retention.toMillis() + clock.offsetMillis());
   }
 
   List<List<Found>> find(Connection connection, List<List<KeyId>> groups) throws SQLException {
@@ -61,7 +65,8 @@ final class IdempotencyTable {
             .toList();
     Map<KeyId, Found> found = new HashMap<>();
     for (Object[] parameters : parameters(connection, rows)) {
-      Jdbc.query(connection, find, IdempotencyTable::read, parameters)
+      Jdbc.query(
+              connection, IdempotencySql.shifted(find, clock), IdempotencyTable::read, parameters)
           .forEach(each -> found.put(each.entry().id(), each));
     }
     return groups.stream()
@@ -94,7 +99,11 @@ final class IdempotencyTable {
         entries.stream()
             .map(
                 each ->
-                    values(each.entry(), KeyRows.hashWithoutEvents(each.entry()), each.retention()))
+                    values(
+                        each.entry(),
+                        KeyRows.hashWithoutEvents(each.entry()),
+                        each.retention(),
+                        clock))
             .toList();
     if (batches) {
       List<Long> owners =

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore.Write;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +26,7 @@ final class IdempotencyWrites implements Extension {
       new AbstractExtensionId<>() {
         @Override
         public IdempotencyWrites createExtension(ExtendedActorSystem system) {
-          return new IdempotencyWrites();
+          return new IdempotencyWrites(ApplicationClock.of(system));
         }
       };
 
@@ -33,7 +34,11 @@ final class IdempotencyWrites implements Extension {
   private final Map<ActorRef, Supplier<CompletionStage<List<Write>>>> sources =
       new ConcurrentHashMap<>();
 
-  private IdempotencyWrites() {}
+  private final ApplicationClock clock;
+
+  private IdempotencyWrites(ApplicationClock clock) {
+    this.clock = clock;
+  }
 
   static IdempotencyWrites get(ActorSystem system) {
     return ID.get(system);
@@ -52,23 +57,25 @@ final class IdempotencyWrites implements Extension {
     Supplier<CompletionStage<List<Write>>> source = sources.isEmpty() ? null : sources.get(actor);
     return source == null
         ? CompletableFuture.completedFuture(List.of())
-        : source.get().thenApply(writes -> writes.stream().map(IdempotencyWrites::toRow).toList());
+        : source.get().thenApply(writes -> writes.stream().map(this::toRow).toList());
   }
 
-  private static ExtraRow toRow(Write write) {
+  private ExtraRow toRow(Write write) {
     return new ExtraRow(
         IdempotencySql.WRITE,
         IdempotencyTable.values(
-            write.entry(), write.entry().id().digest().toArray(), write.retention()),
+            write.entry(), write.entry().id().digest().toArray(), write.retention(), clock),
         write.onOutcome());
   }
 
   /** Erases the keys of an entity, and returns the number of deleted rows. */
-  static int erase(Connection transaction, String persistenceId) throws SQLException {
+  int erase(Connection transaction, String persistenceId) throws SQLException {
     if (!Tables.existsInTransaction(transaction, IdempotencySql.TABLE)) {
       return 0;
     }
-    int deleted = Jdbc.update(transaction, IdempotencySql.ERASE, persistenceId);
+    int deleted =
+        Jdbc.update(
+            transaction, IdempotencySql.shifted(IdempotencySql.ERASE, clock), persistenceId);
     Jdbc.update(transaction, IdempotencySql.ERASE_REPLIES, new byte[0], persistenceId);
     return deleted;
   }

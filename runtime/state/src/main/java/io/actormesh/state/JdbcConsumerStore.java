@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.ConsumerStore;
@@ -50,7 +51,7 @@ final class JdbcConsumerStore implements ConsumerStore {
       DataSource pool,
       StateSettings settings,
       PositionCheck positions) {
-    InstantSource clock = InstantSource.system();
+    InstantSource clock = ApplicationClock.of(system);
     SqlTemplate journal = ConsumerSchema.journal(system.settings().config());
     OpenWriters writers = new OpenWriters(database, journal);
     this.pool = pool;
@@ -60,7 +61,7 @@ final class JdbcConsumerStore implements ConsumerStore {
     this.registrar = new Registrar(writers, new Backfill(journal, keys), clock);
     this.events = new PendingEvents(journal, SerializationExtension.get(system));
     this.acknowledgements = new Acknowledgements(database, journal);
-    this.redeliveries = new Redeliveries(journal);
+    this.redeliveries = new Redeliveries(journal, clock);
     this.warnings = PostgresWarnings.of(system);
     this.positions = positions;
     this.backlogs = new Backlogs(clock);

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.config.StateSettings;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.state.IdempotencyTable.NewEntry;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   private final Tables tables;
   private final Database database;
   private final IdempotencySql sql;
+  private final ApplicationClock clock;
   private final IdempotencyWrites writes;
   private final PooledStatements statements;
   private final BatchedLookup<List<KeyId>, List<Found>> lookups;
@@ -34,13 +36,14 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
     this.tables = tables;
     this.database = database;
     this.sql = new IdempotencySql(database);
+    this.clock = ApplicationClock.of(system);
     this.writes = IdempotencyWrites.get(system.classicSystem());
     this.statements =
         new PooledStatements(
             ((SlickExtensionImpl) SlickExtension.get(system.classicSystem()))
                 .database(system.settings().config().getConfig("jdbc-journal"))
                 .database());
-    IdempotencyTable table = new IdempotencyTable(sql);
+    IdempotencyTable table = new IdempotencyTable(sql, clock);
     this.lookups = batched(table::find);
     this.inserts = batched(table::insert);
     this.updates = batched(table::update);
@@ -141,7 +144,7 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
   public CompletionStage<?> renew(KeyId id, Duration retention) {
     return run(
         sql.renew(),
-        retention.toMillis(),
+        retention.toMillis() + clock.offsetMillis(),
         id.persistenceId(),
         id.digest().toArray(),
         KeyRows.longHash(id));
@@ -160,6 +163,6 @@ final class JdbcIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletionStage<Integer> deleteExpired(int limit) {
-    return run(sql.deleteExpired(), limit);
+    return run(IdempotencySql.shifted(sql.deleteExpired(), clock), limit);
   }
 }

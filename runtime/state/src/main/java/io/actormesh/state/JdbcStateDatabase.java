@@ -158,7 +158,7 @@ final class JdbcStateDatabase implements StateDatabase {
 
   private int erase(Connection transaction, String persistenceId) throws SQLException {
     return entities.erase(transaction, persistenceId)
-        + IdempotencyWrites.erase(transaction, persistenceId);
+        + IdempotencyWrites.get(system.classicSystem()).erase(transaction, persistenceId);
   }
 
   @Override

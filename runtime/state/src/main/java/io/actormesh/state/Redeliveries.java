@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 
 /** Makes the handled events of a key pending again. All methods block. */
-record Redeliveries(SqlTemplate journal) {
+record Redeliveries(SqlTemplate journal, InstantSource clock) {
   private static final String RANGE =
       "SELECT min({sequenceNumber}), max({sequenceNumber}) FROM {event_journal}"
           + " WHERE {persistenceId} = ? AND {sequenceNumber} >= ?";
@@ -62,7 +62,7 @@ record Redeliveries(SqlTemplate journal) {
         key,
         from,
         last,
-        InstantSource.system().millis());
+        clock.millis());
     return last - from + 1;
   }
 }

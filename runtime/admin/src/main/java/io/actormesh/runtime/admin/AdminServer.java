@@ -219,7 +219,8 @@ public final class AdminServer {
                 new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor)
                     .routes(),
                 new EntityRoutes(sources.mesh(), sources.entities(), executor).routes(),
-                new ConsumerRoutes(sources.consumers(), sources.mesh()::now, executor).routes(),
+                new ConsumerRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
+                    .routes(),
                 new TapRoute(sources.calls()).routes(),
                 new PolicyRoutes(sources.mesh(), sources.policies(), executor).routes())
             .flatMap(List::stream)

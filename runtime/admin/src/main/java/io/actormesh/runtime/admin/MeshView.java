@@ -26,6 +26,11 @@ public interface MeshView {
   /** Returns the current time according to this node's clock. */
   Instant now();
 
+  /** Returns the time of the application clock, which differs from {@link #now} only in tests. */
+  default Instant applicationTime() {
+    return now();
+  }
+
   /**
    * Returns this node's most recent mirroring mismatches for a service. A mismatch is a call whose
    * outcome differed from the outcome of its mirrored copy.

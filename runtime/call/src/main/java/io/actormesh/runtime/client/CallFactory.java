@@ -126,7 +126,9 @@ final class CallFactory<C> {
           fingerprints.computeIfAbsent(
               operation, any -> new MessageFingerprint(operation.message()));
       try {
-        call.delivery = DeliveryCall.join(scope, call, type, step, explicitKey);
+        call.delivery =
+            DeliveryCall.join(
+                scope, call, type, step, explicitKey, environment.node().clock().millis());
       } catch (IllegalArgumentException | StackOverflowError unknownSubtypeOrCycle) {
         // Such a message can still reach a local service, but no redelivery could recognize it.
         if (operation.deduplicated()) {

@@ -15,6 +15,7 @@ import io.actormesh.runtime.tracing.Tracing;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -42,6 +43,7 @@ public record ClientEnvironment(
    * @param faults whether fault injection is enabled
    * @param groups a fast test of whether this node belongs to the named group of a traffic rule
    * @param hedgeTimer the scheduler for hedge delays
+   * @param clock the application clock
    */
   public record Node(
       String name,
@@ -49,9 +51,10 @@ public record ClientEnvironment(
       RandomGenerator random,
       boolean faults,
       Predicate<String> groups,
-      HedgeTimer hedgeTimer) {
+      HedgeTimer hedgeTimer,
+      InstantSource clock) {
 
-    /** Creates a node that also uses {@code timers} for hedge delays. */
+    /** Creates a node that also uses {@code timers} for hedge delays, and the system clock. */
     public Node(
         String name,
         Timers timers,
@@ -67,7 +70,8 @@ public record ClientEnvironment(
           (delayNanos, task) -> {
             timers.schedule(Duration.ofNanos(delayNanos), task);
             return null;
-          });
+          },
+          InstantSource.system());
     }
   }
 

@@ -8,7 +8,6 @@ import io.actormesh.runtime.replay.CallContent;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import io.actormesh.runtime.replay.ScopedCall;
-import java.time.InstantSource;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +26,15 @@ public record DeliveryCall(DeliveryScope scope, ScopedCall scoped) {
       Call<?> call,
       MessageFingerprint type,
       DeliveryStep step,
-      @Nullable String key) {
+      @Nullable String key,
+      long nowMillis) {
     boolean deduplicated = call.target.operation().deduplicated();
     CallContent content =
         CallContent.of(
             Objects.requireNonNullElse(step.type(), type),
             step.content() == null ? call.message : step.content(),
             scope.id(),
-            InstantSource.system().millis());
+            nowMillis);
     ScopedCall scoped =
         new ScopedCall(
             call.target.path(),

@@ -7,6 +7,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.keyed.PersistenceIds;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.IdempotencyStore;
 import io.actormesh.runtime.state.StateStore;
 import io.actormesh.runtime.telemetry.IdempotencyStats;
@@ -130,7 +131,8 @@ public final class NodeDeduplication {
     IdempotencyStore store = state.idempotencyKeys(node.system(), node.settings().state());
     node.timers().schedule(EXPIRY_INTERVAL, () -> deleteExpired(store, false));
     String plugin = node.system().settings().config().getString("pekko.persistence.journal.plugin");
-    return new Deduplication.Environment(store, plugin, stats, random, node.timers());
+    return new Deduplication.Environment(
+        store, plugin, stats, random, node.timers(), ApplicationClock.of(node.system()));
   }
 
   private void deleteExpired(IdempotencyStore store, boolean failedBefore) {

@@ -11,8 +11,10 @@ import io.actormesh.runtime.reminder.OrderedWrites;
 import io.actormesh.runtime.reminder.ReminderSender;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.reminder.StoredReminders;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.DatabaseClock;
 import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ScheduledTask;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,10 @@ public final class NodeReminders {
 
   private final DurableNode node;
   private final DatabaseClock clock;
+
+  /** The clock by which reminders are due. Markers and the clock warning use {@link #clock}. */
+  private final InstantSource dueClock;
+
   private final Executor blocking;
   private final Optional<ReminderStore> store;
   private final OrderedWrites writes;
@@ -49,6 +55,7 @@ public final class NodeReminders {
     this.store = node.state().store().map(backend -> backend.reminders(node.settings().state()));
     this.clock =
         new DatabaseClock(nodeClock, node.timers(), () -> store.orElseThrow().currentTimeMillis());
+    this.dueClock = ApplicationClock.of(node.system()).shift(clock);
     this.closed =
         store
             .map(backend -> node.system().getWhenTerminated().thenRun(backend::close))
@@ -74,7 +81,7 @@ public final class NodeReminders {
         keyed(contract).field(),
         store(contract.name()),
         writes,
-        clock,
+        dueClock,
         node.system().ignoreRef());
   }
 
@@ -119,7 +126,7 @@ public final class NodeReminders {
                     service.field(),
                     reminderStore,
                     blocking,
-                    clock,
+                    dueClock,
                     node.timers(),
                     () -> !suspended && ownership.holdsFirstPartition(),
                     FaultSetup.sourceOf(node.system())))
@@ -139,6 +146,19 @@ public final class NodeReminders {
   /** Returns whether no reminder is being read or delivered. */
   boolean isIdle() {
     return senders.values().stream().allMatch(ReminderSender::isIdle);
+  }
+
+  /** Returns the next delivery of each service, and starts those that are due. Blocks. */
+  public List<ScheduledTask> pollTasks() {
+    if (!writes.isIdle()) {
+      return List.of(ScheduledTask.running("the scheduling of a reminder"));
+    }
+    return senders.values().stream().flatMap(sender -> sender.pollNextTask().stream()).toList();
+  }
+
+  /** Returns the number of delivery attempts that this node has completed. */
+  public long attempts() {
+    return senders.values().stream().mapToLong(ReminderSender::attempts).sum();
   }
 
   boolean canDeliver(String service, String type) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.reminder;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -12,11 +13,17 @@ final class FailedReminders {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReminderSender.class);
 
-  private static final long LOG_INTERVAL_MILLIS = TimeUnit.SECONDS.toMillis(10);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  private final Ticker ticker;
   private int count;
   private String lastFailure = "";
-  private long lastLogMillis;
+  private long lastLogNanos;
+
+  FailedReminders(Ticker ticker) {
+    this.ticker = ticker;
+    this.lastLogNanos = ticker.nowNanos() - LOG_INTERVAL_NANOS;
+  }
 
   synchronized void add(StoredReminder reminder, Throwable cause) {
     count++;
@@ -24,14 +31,20 @@ final class FailedReminders {
         reminder.name() + " for " + reminder.service() + " " + reminder.key() + ": " + cause;
   }
 
-  synchronized void logIfDue(long nowMillis) {
-    if (count > 0 && nowMillis - lastLogMillis >= LOG_INTERVAL_MILLIS) {
+  /** Returns the last failure with the name of its reminder, or an empty string. */
+  synchronized String last() {
+    return lastFailure;
+  }
+
+  synchronized void logIfDue() {
+    long nowNanos = ticker.nowNanos();
+    if (count > 0 && nowNanos - lastLogNanos >= LOG_INTERVAL_NANOS) {
       LOG.warn(
           "Failed to deliver {} reminder(s); delivery will be retried. Last failure: {}",
           count,
           lastFailure);
       count = 0;
-      lastLogMillis = nowMillis;
+      lastLogNanos = nowNanos;
     }
   }
 }

@@ -11,12 +11,16 @@ import io.actormesh.runtime.fault.FaultSource.Point;
 import io.actormesh.runtime.reminder.SendWindow.Lane;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
+import io.actormesh.runtime.state.ScheduledTask;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +60,8 @@ public final class ReminderSender<C> {
   private final ScheduleRepair repair;
   private final SendWindow window = new SendWindow();
   private final AtomicBoolean reading = new AtomicBoolean();
-  private final FailedReminders failures = new FailedReminders();
+  private final FailedReminders failures;
+  private final AtomicLong attempts = new AtomicLong();
   private volatile boolean hasBacklog;
   private volatile boolean storeUnavailable;
 
@@ -66,7 +71,7 @@ public final class ReminderSender<C> {
    * @param keyField the message component that contains the entity key, or {@code
    *     HeldPartitions.NO_FIELD}
    * @param blocking the executor for blocking calls to the store
-   * @param clock the database's clock
+   * @param clock the database's clock, plus the offset of the application clock
    * @param isActiveSender whether this node is currently responsible for sending the reminders
    * @param faults the faults of the test kit, or null on any other node
    */
@@ -85,6 +90,7 @@ public final class ReminderSender<C> {
     this.store = store;
     this.blocking = blocking;
     this.clock = clock;
+    this.failures = new FailedReminders(ticker);
     this.isActiveSender = isActiveSender;
     this.faults = faults;
     this.repair = new ScheduleRepair(client.contract().name(), store, clock, ticker);
@@ -127,6 +133,39 @@ public final class ReminderSender<C> {
         client.contract().name(), now - OVERDUE_AFTER.toMillis(), now + MAX_BACKOFF.toMillis());
   }
 
+  /** Returns the earliest pending delivery, and starts it if it is due. Blocks. */
+  public Optional<ScheduledTask> pollNextTask() {
+    String service = client.contract().name();
+    // A handler can replace or cancel its own reminder, which then has no due row.
+    boolean inFlight = window.inFlight() > 0;
+    Optional<ScheduledTask> next =
+        store.findDue(service, Long.MAX_VALUE, 1).stream().map(this::toTask).findFirst();
+    if (next.filter(ScheduledTask::isDue).isPresent()) {
+      poll();
+      return next;
+    }
+    return inFlight ? Optional.of(ScheduledTask.running("a reminder of " + service)) : next;
+  }
+
+  private ScheduledTask toTask(StoredReminder reminder) {
+    return new ScheduledTask(
+        "the reminder '"
+            + reminder.name()
+            + "' of "
+            + reminder.service()
+            + ", key "
+            + reminder.key(),
+        Instant.ofEpochMilli(reminder.tryMillis()),
+        Duration.ofMillis(reminder.tryMillis() - clock.millis()),
+        reminder.failures(),
+        reminder.failures() == 0 ? "" : failures.last());
+  }
+
+  /** Returns the number of completed delivery attempts. */
+  public long attempts() {
+    return attempts.get();
+  }
+
   private void poll() {
     if (isActiveSender.getAsBoolean() && reading.compareAndSet(false, true)) {
       blocking.execute(this::read);
@@ -135,7 +174,7 @@ public final class ReminderSender<C> {
 
   private void read() {
     try {
-      failures.logIfDue(clock.millis());
+      failures.logIfDue();
       window.beginRead();
       String service = client.contract().name();
       long now = clock.millis();
@@ -218,6 +257,7 @@ public final class ReminderSender<C> {
 
   private void onDeliveryCompleted(
       Lane lane, StoredReminder reminder, @Nullable Throwable failure) {
+    attempts.incrementAndGet();
     try {
       store.compareAndSet(reminder, reschedule(reminder, failure));
     } catch (RuntimeException e) {

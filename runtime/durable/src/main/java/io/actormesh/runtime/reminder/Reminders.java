@@ -18,7 +18,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * handler should therefore be idempotent, and should reply only after its work is done or
  * persisted.
  *
- * <p>Reminders are due by the database's clock, and not by the clock of any node.
+ * <p>Reminders are due by the database's clock, and not by the clock of any node. Compute their
+ * times from {@code ServiceClients.clock()}, so that a test can advance them.
  *
  * <p>Operations on the reminders of one key take effect in the order in which they are called on a
  * node, so there is no need to wait for one operation before starting the next. Thread-safe.

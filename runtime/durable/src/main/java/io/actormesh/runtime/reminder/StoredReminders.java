@@ -42,7 +42,7 @@ public final class StoredReminders<C> implements Reminders<C> {
    *
    * @param keyField the message component that contains the entity key, or {@code
    *     HeldPartitions.NO_FIELD}
-   * @param clock the database's clock, which may block
+   * @param clock the clock by which reminders are due, which may block
    * @param placeholderReplyTo the reply reference that is used to build a message for storage; the
    *     real one is supplied on delivery
    */

@@ -9,6 +9,7 @@ import io.actormesh.runtime.events.admin.ConsumerMetrics;
 import io.actormesh.runtime.events.admin.ConsumerServer;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.telemetry.MetricSource;
 import java.time.Duration;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ record ConsumerFeature(
               consumers,
               consumers::anyKnown,
               registry::snapshot,
-              NodeSystem.clock(),
+              ApplicationClock.of(system),
               durable.timers());
       hooks.metric(MetricSource.CONSUMER_BACKLOGS, metrics::backlogs);
       hooks.metric(MetricSource.CONSUMER_DELIVERIES, metrics::deliveries);

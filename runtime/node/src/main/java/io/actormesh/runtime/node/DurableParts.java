@@ -87,7 +87,7 @@ final class DurableParts {
             network.membership.registry(),
             new DeliveryEnvironment(
                 system.timers,
-                NodeSystem.clock(),
+                system.applicationClock,
                 system.random,
                 system.telemetry.tracing(),
                 actors.dynamicAccess().classLoader()));
@@ -99,7 +99,7 @@ final class DurableParts {
                 this::database,
                 consumers,
                 system.timers,
-                NodeSystem.clock(),
+                system.applicationClock,
                 node.blocking(),
                 system.callbacks.executor(),
                 Math.max(1, plan.settings().state().connections() / CONNECTIONS_PER_QUERY_THREAD)));

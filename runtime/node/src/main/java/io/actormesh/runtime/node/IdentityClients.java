@@ -8,6 +8,7 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 
 /**
  * The clients of a node that call as an authenticated user. Only the test kit creates them.
@@ -23,6 +24,11 @@ record IdentityClients(NodeClients node, String name, String identity) implement
   @Override
   public <C> ServiceClient<C> client(ServiceContract<C> contract) {
     return node.clients().clientAs(contract, identity);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return node.clock();
   }
 
   @Override

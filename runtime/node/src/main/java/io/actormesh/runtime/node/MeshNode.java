@@ -12,6 +12,7 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +68,11 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return parts.externals().client(service);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return parts.nodeClients().clock();
   }
 
   @Override
@@ -150,6 +156,16 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
     DurableParts durable = parts.durable();
     return new StateReset(
         durable.node, durable.persistence, durable.consumers, durable.keyed.ownerships());
+  }
+
+  /**
+   * Returns the work of this node that depends on the application clock.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public NodeSchedule schedule() {
+    return new NodeSchedule(parts.durable(), parts.plan().topics());
   }
 
   /** Returns the directory of the mesh's services and their endpoints. */

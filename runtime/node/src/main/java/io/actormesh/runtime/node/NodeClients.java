@@ -15,6 +15,7 @@ import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
@@ -29,7 +30,8 @@ record NodeClients(
     NodeReminders reminders,
     Function<String, RoutedEntities> entities,
     LocalViews views,
-    StoredDataAccess access) {
+    StoredDataAccess access,
+    InstantSource clock) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify
@@ -90,6 +92,11 @@ record NodeClients(
 
     private Supplier<CallOrigin> origin() {
       return node.access().origin(service, delivery == null ? null : delivery.parent());
+    }
+
+    @Override
+    public InstantSource clock() {
+      return node.clock();
     }
 
     @Override

@@ -98,6 +98,11 @@ final class NodeMeshView implements MeshView {
   }
 
   @Override
+  public Instant applicationTime() {
+    return node.nodeClients().clock().instant();
+  }
+
+  @Override
   public List<Map<String, Object>> mirrored(String service) {
     MirrorStats stats = node.clients().mirrors().get(service);
     return stats == null ? List.of() : stats.mismatches().stream().map(this::view).toList();

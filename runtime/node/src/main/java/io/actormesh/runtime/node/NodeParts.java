@@ -125,7 +125,8 @@ final class NodeParts {
             durable.persistence.reminders(),
             this::entities,
             durable.views,
-            new StoredDataAccess(network.accessGate, plan.policies()));
+            new StoredDataAccess(network.accessGate, plan.policies()),
+            node.applicationClock);
     var threads = new HealthThreads(durable.node.blocking(), node.timers, random());
     this.health =
         started.add(
@@ -166,7 +167,8 @@ final class NodeParts {
             node.random,
             plan.settings().node().faults(),
             groups,
-            HedgeTimer.on(node.loops)),
+            HedgeTimer.on(node.loops),
+            node.applicationClock),
         new ClientEnvironment.Routing(
             network.endpoints::route, network.links::linkTo, plan.policies(), quotas),
         new ClientEnvironment.Encoding(

@@ -7,6 +7,7 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -56,6 +57,11 @@ final class NodeRouteContext implements RouteContext {
   @Override
   public ExternalClient external(String service) {
     return clients.external(service);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return clients.clock();
   }
 
   @Override

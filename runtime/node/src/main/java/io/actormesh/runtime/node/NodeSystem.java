@@ -14,6 +14,7 @@ import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.reference.ActorReferences;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
@@ -54,6 +55,7 @@ final class NodeSystem {
   final LinkLoops loops;
   final ActorSystem<Void> actors;
   final Timers timers;
+  final InstantSource applicationClock;
   final NodeId id;
   final String name;
   final CallMetrics metrics;
@@ -95,6 +97,7 @@ final class NodeSystem {
             IndexedProperties.hideDuring(config.system(), () -> create(plan, config)),
             NodeSystem::terminate);
     this.timers = Timers.of(actors);
+    this.applicationClock = ApplicationClock.of(actors);
     this.id = Membership.nodeId(actors);
     this.name = settings.name(port(id));
     this.metrics =
@@ -150,6 +153,7 @@ final class NodeSystem {
     return Integer.parseInt(id.address().substring(id.address().lastIndexOf(':') + 1));
   }
 
+  /** Returns the real time, which a test cannot advance, unlike {@link #applicationClock}. */
   @SuppressForbidden("registry entries contain wall-clock timestamps for display")
   static InstantSource clock() {
     return InstantSource.system();

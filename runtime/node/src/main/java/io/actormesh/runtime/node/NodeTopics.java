@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,11 @@ final class NodeTopics {
                     .toArray(CompletableFuture<?>[]::new))
             .thenApply(all -> Done.getInstance());
     return Timers.system().completeOnTimeout(registered, Done.getInstance(), REGISTRATION_WAIT);
+  }
+
+  /** Implements {@link HostedTopic#expireNow} for all hosted topics. */
+  void expireNow(Consumer<String> passivateAll) {
+    hosted.forEach((name, topic) -> topic.expireNow(() -> passivateAll.accept(name)));
   }
 
   /** Returns whether this node has neither a topic nor a subscription. */

@@ -8,6 +8,7 @@ import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -30,6 +31,11 @@ record ProbeClients(ServiceClients real, ActorRef<?> ignoreRef) implements Servi
   @Override
   public <C> Reminders<C> reminders(ServiceContract<C> contract) {
     return DisabledClients.of(Reminders.class, real.reminders(contract), ignoreRef);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return real.clock();
   }
 
   @Override

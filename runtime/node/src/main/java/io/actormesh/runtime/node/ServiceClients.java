@@ -10,6 +10,7 @@ import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import java.time.InstantSource;
 
 /**
  * Provides the clients that a service uses to call other services. Calls made through these clients
@@ -47,6 +48,19 @@ public interface ServiceClients {
     throw new UnsupportedOperationException(
         "Reminders are available only through the ServiceClients of the hosted service "
             + contract.name());
+  }
+
+  /**
+   * Returns the application clock. Read it instead of {@code Instant.now()}, so that a test can
+   * advance the time. In production, it is the node's system clock. In a test mesh, it advances
+   * together with reminders, event timestamps, redelivery delays and retention.
+   *
+   * <p>Pass the clock itself to a behavior, so that a unit test can substitute {@link
+   * InstantSource#fixed}. The clock is thread-safe and never blocks. The default implementation
+   * returns the system clock.
+   */
+  default InstantSource clock() {
+    return InstantSource.system();
   }
 
   /**

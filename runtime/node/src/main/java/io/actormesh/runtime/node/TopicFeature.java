@@ -4,6 +4,7 @@ import io.actormesh.membership.Registry;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.events.topic.TopicEnvironment;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.time.Timers;
 
 /** The topics and subscriptions that the application declares. */
@@ -28,7 +29,7 @@ record TopicFeature(
             plan.application().getInt("actormesh.keyed.partitions"),
             durable.node.blocking(),
             timers,
-            NodeSystem.clock(),
+            ApplicationClock.of(durable.node.system()),
             durable.persistence.databaseClock(),
             state::isLeaving),
         plan.hostings());

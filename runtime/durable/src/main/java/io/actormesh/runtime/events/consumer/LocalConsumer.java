@@ -184,6 +184,14 @@ final class LocalConsumer {
     }
   }
 
+  /** Implements {@link DeliveryEngine#rescan}, if the delivery has started. */
+  void rescan(BitSet partitions) {
+    DeliveryEngine running = engine;
+    if (running != null) {
+      running.rescan(partitions);
+    }
+  }
+
   void setPaused(boolean value) {
     paused = value;
   }

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.consumer;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.actormesh.membership.Registry;
+import io.actormesh.membership.ServiceInstance;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.events.ConsumerChange;
 import io.actormesh.runtime.events.ConsumerSettings;
@@ -18,6 +19,7 @@ import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.ConsumerStore;
+import io.actormesh.runtime.state.ScheduledTask;
 import io.actormesh.runtime.state.StateDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -53,6 +56,7 @@ public final class NodeConsumers implements Consumers {
   private final Map<String, LocalConsumer> consumers = new ConcurrentSkipListMap<>();
   private final ConsumerWatch watch;
   private final ConsumerOperations operations;
+  private final Registry registry;
 
   /**
    * The first registration attempts of the consumers that were added before their source started.
@@ -72,6 +76,7 @@ public final class NodeConsumers implements Consumers {
     this.system = system;
 
     this.environment = environment;
+    this.registry = registry;
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     List<KeyedDefinition<?>> storing = services.stream().filter(KeyedDefinition::stores).toList();
     this.sources = new ConsumerSources(storing);
@@ -258,6 +263,18 @@ public final class NodeConsumers implements Consumers {
    */
   public Set<String> behind() {
     return operations.behind(consumers.keySet());
+  }
+
+  /** Returns the pending deliveries, and starts those that are due. Blocks. */
+  public List<ScheduledTask> pollTasks() {
+    // The relay of a subscription is a service with the name of its consumer.
+    Predicate<String> isSubscriber =
+        name -> registry.snapshot().instances(name).stream().anyMatch(ServiceInstance::selectable);
+    return store
+        .map(
+            opened ->
+                new ConsumerTasks(opened, consumers, isSubscriber, environment.clock()).poll())
+        .orElse(List.of());
   }
 
   @Override

@@ -95,6 +95,13 @@ public final class DeliveryEngine {
     closed.complete(Done.done());
   }
 
+  /** Stores the acknowledgements and scans the partitions without waiting for the next tick. */
+  public void rescan(BitSet partitions) {
+    BitSet held = (BitSet) partitions.clone();
+    held.and(source.held().get());
+    update(() -> scheduler.rescan(held));
+  }
+
   public RegisteredConsumer registration() {
     return consumer;
   }

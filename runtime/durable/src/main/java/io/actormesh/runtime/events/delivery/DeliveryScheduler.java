@@ -101,6 +101,12 @@ final class DeliveryScheduler {
     keys.advance(state);
   }
 
+  /** Requests a scan of the partitions, whose retries the wall clock has made due early. */
+  void rescan(BitSet partitions) {
+    partitions.stream().forEach(partition -> scans.scanAt(partition, millis.getAsLong()));
+    serial.onTick();
+  }
+
   void onErased(String key) {
     KeyState state = keys.find(key);
     if (state != null) {

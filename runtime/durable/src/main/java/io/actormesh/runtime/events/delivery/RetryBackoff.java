@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The backoff of a failed event, which doubles from 100 ms to 1 minute and is shortened by up to
- * 20% at random. It uses the wall clock, because other nodes read the time from the database.
+ * 20% at random. It uses the application clock instead of a monotonic one, because other nodes read
+ * the time from the database.
  */
 record RetryBackoff(InstantSource clock, RandomGenerator random) {
   private static final long MIN_MILLIS = 100;

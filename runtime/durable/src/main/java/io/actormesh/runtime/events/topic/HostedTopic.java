@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -57,7 +58,7 @@ public final class HostedTopic {
         "start the subscriptions",
         DELIVERY_INTERVAL,
         database -> deliveries.update(node.registry().get(), database.consumers()));
-    Retention retention = new Retention(node.databaseClock());
+    Retention retention = new Retention(node.databaseClock(), node.clock());
     repeat(
         "delete the expired messages",
         RETENTION_INTERVAL,
@@ -67,6 +68,28 @@ public final class HostedTopic {
             retention.step(storage.messages(database, topic.name()), hosts.retention());
           }
         });
+  }
+
+  /**
+   * Deletes the expired messages immediately, if this node enforces the retention. Blocks.
+   *
+   * @param passivateAll stops the topic's entities, which need their last message while they run
+   */
+  public void expireNow(Runnable passivateAll) {
+    TopicHosts hosts = TopicHosts.of(topic, node.registry().get());
+    Optional<StateDatabase> database = node.database().get();
+    if (database.isEmpty() || !hosts.selfEnforcesRetention()) {
+      return;
+    }
+    TopicStorage.Messages messages = storage.messages(database.get(), topic.name());
+    Instant cutoff = node.clock().shift(node.databaseClock()).instant().minus(hosts.retention());
+    if (messages.anyStoredBy(cutoff)) {
+      passivateAll.run();
+      Optional<String> cursor = Optional.of("");
+      while (cursor.isPresent()) {
+        cursor = messages.expire(cursor.get(), cutoff, cutoff);
+      }
+    }
   }
 
   public List<String> warnings() {

@@ -3,6 +3,7 @@ package io.actormesh.runtime.events.topic;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.events.Consumers;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.time.Timers;
 import java.time.InstantSource;
@@ -16,7 +17,8 @@ import java.util.function.Supplier;
  *
  * @param database supplies the database, which is absent until the first keyed service has started
  * @param partitions the number of partitions of each keyed service
- * @param databaseClock the clock by which messages expire, which may block
+ * @param databaseClock the clock by which messages expire, without the offset of {@code clock}. It
+ *     may block
  * @param leaving returns whether the node is shutting down
  */
 public record TopicEnvironment(
@@ -27,6 +29,6 @@ public record TopicEnvironment(
     int partitions,
     Executor blocking,
     Timers timers,
-    InstantSource clock,
+    ApplicationClock clock,
     InstantSource databaseClock,
     BooleanSupplier leaving) {}

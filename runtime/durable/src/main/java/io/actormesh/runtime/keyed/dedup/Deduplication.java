@@ -12,6 +12,7 @@ import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.telemetry.IdempotencyStats;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,15 @@ public final class Deduplication {
    * The parts of a node that deduplication uses.
    *
    * @param journalPlugin the ID of the journal plugin that writes the entries of {@code store}
+   * @param clock the application clock
    */
   public record Environment(
       IdempotencyStore store,
       String journalPlugin,
       IdempotencyStats stats,
       RandomGenerator random,
-      Timers timers) {}
+      Timers timers,
+      InstantSource clock) {}
 
   private final String service;
   private final Environment environment;
@@ -95,6 +98,10 @@ public final class Deduplication {
 
   public EntityCalls newEntity(ActorRef actor) {
     return new EntityCalls(actor, environment.store(), environment.timers());
+  }
+
+  InstantSource clock() {
+    return environment.clock();
   }
 
   IdempotencyStore store() {

@@ -7,7 +7,6 @@ import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -141,7 +140,7 @@ final class KeyLookup {
                     .operation()
                     .hasExpired(
                         Duration.ofMillis(
-                            InstantSource.system().millis() - recorded.content().sentMillis()))));
+                            service.clock().millis() - recorded.content().sentMillis()))));
   }
 
   private boolean hasFailedLastAttempt(KeyEntry entry, RecordedCall recorded, DeliveryTag tag) {

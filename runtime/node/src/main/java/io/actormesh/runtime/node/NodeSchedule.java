@@ -1,0 +1,52 @@
+package io.actormesh.runtime.node;
+
+import io.actormesh.runtime.state.ScheduledTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The work of a node that depends on the application clock. The test kit uses it to advance that
+ * clock. Thread-safe.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class NodeSchedule {
+
+  private final DurableParts durable;
+  private final NodeTopics topics;
+
+  NodeSchedule(DurableParts durable, NodeTopics topics) {
+    this.durable = durable;
+    this.topics = topics;
+  }
+
+  /** Returns the next deliveries of reminders and events, and starts those that are due. Blocks. */
+  public List<ScheduledTask> pollTasks() {
+    List<ScheduledTask> tasks = new ArrayList<>(durable.consumers.pollTasks());
+    tasks.addAll(durable.persistence.reminders().pollTasks());
+    return tasks;
+  }
+
+  /**
+   * Returns the number of completed delivery attempts. An attempt is counted before its outcome
+   * appears in {@link #pollTasks}.
+   */
+  public long attempts() {
+    return durable.persistence.reminders().attempts()
+        + durable.consumers.stats().stream()
+            .mapToLong(stats -> stats.delivered() + stats.failures())
+            .sum();
+  }
+
+  /**
+   * Deletes the expired messages of the topics whose retention this node enforces. Blocks.
+   *
+   * @param passivateAll stops all entities of the topic with the given name
+   */
+  public void expireTopics(Consumer<String> passivateAll) {
+    topics.expireNow(passivateAll);
+  }
+}
