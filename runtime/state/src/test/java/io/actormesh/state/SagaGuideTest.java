@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,11 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SagaGuideTest {
   private static final Set<String> DELIVERED = ConcurrentHashMap.newKeySet();
 
+  private long startNanos;
+
   @EachNode
   static void describe(MeshNodeBuilder node) {
     EventHandler<Changed> saga =
         (event, clients) ->
-            new BookingSaga(event.key().equals("late") ? Duration.ZERO : Duration.ofHours(1))
+            new BookingSaga(event.key().equals("late") ? Duration.ZERO : Duration.ofDays(7))
                 .handle(event, clients)
                 .thenRun(
                     () -> {
@@ -49,6 +54,17 @@ class SagaGuideTest {
     node.host(WALLETS, Wallet.placement(), id -> new Wallet(WALLETS, id, () -> {}));
     node.host(Booking.CONTRACT, Placement.keyed("id").storing(Changed.class), Booking::new)
         .consume(EventConsumer.fromNow("booking-saga", Booking.CONTRACT, Changed.class), saga);
+  }
+
+  @BeforeEach
+  void startTimer() {
+    startNanos = System.nanoTime();
+  }
+
+  @AfterEach
+  void printDuration(TestInfo test) {
+    long millis = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+    System.out.println("RESULT " + test.getDisplayName() + " took " + millis + " ms");
   }
 
   @ParameterizedTest
@@ -64,6 +80,24 @@ class SagaGuideTest {
 
     assertThat(get(BookingSaga.advance(mesh, id, Stage.CONFIRMED))).isEqualTo(end);
     assertThat(get(book(mesh.client(WALLETS), id, "", 0))).isEqualTo(balance);
+  }
+
+  @Test
+  void unconfirmedBookingIsRefundedAfterSevenDays(MeshCluster mesh) {
+    get(book(mesh.client(WALLETS), "ann", "top-up", 100));
+    get(mesh.client(Booking.CONTRACT).<Stage>ask(replyTo -> new Place("b-1", "ann", 30, replyTo)));
+
+    mesh.advance(Duration.ofDays(6));
+    assertThat(balance(mesh, "ann")).isEqualTo(70);
+
+    mesh.advance(Duration.ofDays(1));
+    assertThat(balance(mesh, "ann")).isEqualTo(100);
+    assertThat(get(BookingSaga.advance(mesh, "b-1", Stage.CONFIRMED))).isEqualTo(Stage.REFUNDED);
+  }
+
+  private static long balance(MeshCluster mesh, String wallet) {
+    return get(mesh.client(WALLETS).<Wallet.Statement>ask(r -> new Wallet.Show(wallet, r)))
+        .balance();
   }
 
   @Test

@@ -14,9 +14,15 @@ final class ConditionWait {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final Duration timeout;
+  private final Duration pollInterval;
 
   ConditionWait(Duration timeout) {
+    this(timeout, POLL_INTERVAL);
+  }
+
+  ConditionWait(Duration timeout, Duration pollInterval) {
     this.timeout = timeout;
+    this.pollInterval = pollInterval;
   }
 
   /**
@@ -66,9 +72,9 @@ final class ConditionWait {
     }
   }
 
-  private static void sleep() {
+  private void sleep() {
     try {
-      Thread.sleep(POLL_INTERVAL.toMillis());
+      Thread.sleep(pollInterval.toMillis());
     } catch (InterruptedException e) {
       throw interrupted(e);
     }

@@ -7,11 +7,13 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceClients;
+import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.testkit.MeshClusterBuilder.Spec;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +45,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   private final Spec spec;
   private final ConditionWait waiter = new ConditionWait(TIMEOUT);
   private final MeshNetwork network = new MeshNetwork(this::nodes);
+  private final ApplicationClock clock = new ApplicationClock();
+  private final MeshTime time = new MeshTime(clock, this::nodes, TIMEOUT);
   private final NavigableMap<Integer, MeshNode> nodesByIndex = new ConcurrentSkipListMap<>();
   private final ServiceStubs stubs = new ServiceStubs();
   private volatile boolean closed;
@@ -334,6 +338,35 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
     waiter.await("the consumers to catch up", progress::check);
   }
 
+  /**
+   * Returns the application clock that all nodes share, including those that start later. It shows
+   * the real time plus the time that {@link #advance} has skipped.
+   */
+  @Override
+  public InstantSource clock() {
+    return clock;
+  }
+
+  /**
+   * Advances the {@linkplain #clock application clock}, and runs the reminders and redeliveries
+   * that become due, in the order of their times. The clock stops at each of these times until the
+   * handlers and all event consumers have finished, so an hourly reminder is delivered 24 times in
+   * one day. The duration starts when the work that is already due has finished. When this method
+   * returns, idempotency keys and the messages of topics have expired according to the new time.
+   *
+   * <p>Deadlines, membership, rate limits, passivation and Pekko's timers stay on real time. The
+   * clock never moves backward, so the later tests that share this mesh also see the advanced time.
+   *
+   * @param duration the time to advance, from 0 to 36,500 days
+   * @throws IllegalArgumentException if the duration is out of range
+   * @throws AssertionError if a handler fails 20 more times for one reminder or event, the advance
+   *     needs more than 1,000 steps, or one step takes more than 30 seconds. The message names the
+   *     reminder or consumer, and the clock keeps the time that it has reached
+   */
+  public void advance(Duration duration) {
+    time.advance(duration);
+  }
+
   /** Kills all nodes concurrently, without draining them, and waits until they have terminated. */
   @Override
   public synchronized void close() {
@@ -386,7 +419,9 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
         "the startup of the nodes",
         vacant.stream()
             .map(
-                index -> spec.start(index, seeds, stubs).thenAccept(node -> onStarted(index, node)))
+                index ->
+                    spec.start(index, seeds, stubs, clock)
+                        .thenAccept(node -> onStarted(index, node)))
             .toList());
   }
 

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.state.ApplicationClock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -94,9 +95,10 @@ public final class MeshClusterBuilder {
       int nodes,
       MeshFaults faults) {
 
-    CompletionStage<MeshNode> start(int index, List<String> seeds, ServiceStubs stubs) {
+    CompletionStage<MeshNode> start(
+        int index, List<String> seeds, ServiceStubs stubs, ApplicationClock clock) {
       try {
-        MeshNodeBuilder node = MeshNode.builder().setup(new FaultSetup(faults));
+        MeshNodeBuilder node = MeshNode.builder().setup(new FaultSetup(faults)).setup(clock);
         setup.describe(node, index);
         node.setup(stubs.setup());
         NodeThreads.remove(threadsName(index));
