@@ -6,7 +6,7 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.reminder.Reminders;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -39,17 +39,21 @@ final class RemindersSnippets {
 
     private final String cartId;
     private final Reminders<Command> reminders;
+    private final InstantSource clock;
 
-    Cart(String cartId, Reminders<Command> reminders) {
+    Cart(String cartId, Reminders<Command> reminders, InstantSource clock) {
       super(PersistenceId.of("cart", cartId));
       this.cartId = cartId;
       this.reminders = reminders;
+      this.clock = clock;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
     void schedule() {
       reminders.<Done>at(
-          "expiry", Instant.now().plus(Duration.ofDays(7)), replyTo -> new Expire(cartId, replyTo));
+          "expiry",
+          clock.instant().plus(Duration.ofDays(7)),
+          replyTo -> new Expire(cartId, replyTo));
       reminders.<Done>every("report", Duration.ofHours(1), replyTo -> new Report(cartId, replyTo));
       reminders.cancel(cartId, "expiry");
     }
@@ -83,7 +87,8 @@ final class RemindersSnippets {
         .hostWith(
             Cart.CONTRACT,
             Placement.keyed("cartId").storing(Cart.Event.class, Cart.Contents.class),
-            (clients, cartId) -> new Cart(cartId, clients.reminders(Cart.CONTRACT)))
+            (clients, cartId) ->
+                new Cart(cartId, clients.reminders(Cart.CONTRACT), clients.clock()))
         .start();
   }
 }

@@ -4,7 +4,7 @@ import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.reminder.Reminders;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.Done;
@@ -69,19 +69,22 @@ public final class Carts {
 
   private Carts() {}
 
-  public static Behavior<Command> create(String customer, Reminders<Command> reminders) {
-    return new Cart(customer, reminders);
+  public static Behavior<Command> create(
+      String customer, Reminders<Command> reminders, InstantSource clock) {
+    return new Cart(customer, reminders, clock);
   }
 
   private static final class Cart extends EventSourcedBehavior<Command, Event, Contents> {
 
     private final String customer;
     private final Reminders<Command> reminders;
+    private final InstantSource clock;
 
-    Cart(String customer, Reminders<Command> reminders) {
+    Cart(String customer, Reminders<Command> reminders, InstantSource clock) {
       super(PersistenceId.of("cart", customer));
       this.customer = customer;
       this.reminders = reminders;
+      this.clock = clock;
     }
 
     @Override
@@ -109,7 +112,7 @@ public final class Carts {
       // when the cart expires.
       var unused =
           reminders.<Done>at(
-              "expiry", Instant.now().plus(RETENTION), replyTo -> new Expire(customer, replyTo));
+              "expiry", clock.instant().plus(RETENTION), replyTo -> new Expire(customer, replyTo));
       return Effect()
           .persist(new Changed(put.sku(), put.quantity()))
           .thenReply(put.replyTo(), contents -> contents);

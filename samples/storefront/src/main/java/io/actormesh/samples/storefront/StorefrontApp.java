@@ -32,7 +32,8 @@ public final class StorefrontApp {
         .hostWith(
             Carts.CONTRACT,
             Placement.keyed("customer").storing(Carts.Event.class, Carts.Contents.class),
-            (clients, customer) -> Carts.create(customer, clients.reminders(Carts.CONTRACT)))
+            (clients, customer) ->
+                Carts.create(customer, clients.reminders(Carts.CONTRACT), clients.clock()))
         .hostWith(Pricing.CONTRACT, StorefrontApp::pricing)
         .hostWith(Checkout.CONTRACT, StorefrontApp::checkout)
         .host(

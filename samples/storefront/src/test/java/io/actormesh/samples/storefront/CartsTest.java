@@ -7,6 +7,7 @@ import io.actormesh.samples.storefront.Carts.Contents;
 import io.actormesh.testkit.MeshSerialization;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,13 @@ class CartsTest {
       MeshSerialization.testKit(
           EventSourcedBehaviorTestKit.config(), Carts.CONTRACT, Carts.Event.class, Contents.class);
 
+  private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
   private final List<String> reminders = new ArrayList<>();
 
   private final EventSourcedBehaviorTestKit<Carts.Command, Carts.Event, Contents> cart =
       EventSourcedBehaviorTestKit.create(
-          KIT.system(), Carts.create("ann", new RecordingReminders()));
+          KIT.system(), Carts.create("ann", new RecordingReminders(), InstantSource.fixed(NOW)));
 
   @BeforeEach
   void clearJournal() {
@@ -61,20 +64,20 @@ class CartsTest {
   @Test
   void abandonedCartIsEmptiedOnExpiry() {
     put("mug", 2);
-    assertThat(reminders).containsExactly("expiry");
+    assertThat(reminders).containsExactly("expiry at 2030-01-31T00:00:00Z");
 
     cart.<Done>runCommand(replyTo -> new Carts.Expire("ann", replyTo));
 
     assertThat(cart.getState()).isEqualTo(new Contents(Map.of()));
   }
 
-  /** A {@link Reminders} stub that records the names of scheduled reminders. */
+  /** A {@link Reminders} stub that records the names and times of scheduled reminders. */
   private final class RecordingReminders implements Reminders<Carts.Command> {
 
     @Override
     public <R> CompletionStage<Done> at(
         String name, Instant time, Function<ActorRef<R>, ? extends Carts.Command> message) {
-      reminders.add(name);
+      reminders.add(name + " at " + time);
       return CompletableFuture.completedStage(Done.getInstance());
     }
 
