@@ -37,7 +37,7 @@ final class ClockSteps {
   /**
    * Creates an advance without starting it.
    *
-   * @param poll returns the pending tasks, and starts those that are due
+   * @param poll returns the pending tasks, and starts the due ones
    */
   ClockSteps(ApplicationClock clock, Supplier<List<ScheduledTask>> poll, ConditionWait waiter) {
     this.clock = clock;

@@ -339,8 +339,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   }
 
   /**
-   * Returns the application clock that all nodes share, including those that start later. It shows
-   * the real time plus the time that {@link #advance} has skipped.
+   * Returns the application clock that all nodes share, even if they start later. It shows the real
+   * time plus the time that {@link #advance} has skipped.
    */
   @Override
   public InstantSource clock() {

@@ -148,7 +148,7 @@ public final class NodeReminders {
     return senders.values().stream().allMatch(ReminderSender::isIdle);
   }
 
-  /** Returns the next delivery of each service, and starts those that are due. Blocks. */
+  /** Returns the next delivery of each service, and starts the due ones. Blocks. */
   public List<ScheduledTask> pollTasks() {
     if (!writes.isIdle()) {
       return List.of(ScheduledTask.running("the scheduling of a reminder"));

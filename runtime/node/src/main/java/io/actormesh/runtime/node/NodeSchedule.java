@@ -23,7 +23,7 @@ public final class NodeSchedule {
     this.topics = topics;
   }
 
-  /** Returns the next deliveries of reminders and events, and starts those that are due. Blocks. */
+  /** Returns the next deliveries of reminders and events, and starts the due ones. Blocks. */
   public List<ScheduledTask> pollTasks() {
     List<ScheduledTask> tasks = new ArrayList<>(durable.consumers.pollTasks());
     tasks.addAll(durable.persistence.reminders().pollTasks());

@@ -265,7 +265,7 @@ public final class NodeConsumers implements Consumers {
     return operations.behind(consumers.keySet());
   }
 
-  /** Returns the pending deliveries, and starts those that are due. Blocks. */
+  /** Returns the pending deliveries, and starts the due ones. Blocks. */
   public List<ScheduledTask> pollTasks() {
     // The relay of a subscription is a service with the name of its consumer.
     Predicate<String> isSubscriber =
