@@ -7,11 +7,18 @@ import java.util.List;
  * guaranteed, because the next message supersedes a lost message.
  *
  * @param to the name of the destination node
+ * @param declarations the sender's limits for stream quotas; absent in messages from earlier
+ *     releases, which also ignore this field
  */
-public record QuotaMessage(String to, List<QuotaDemand> needs, List<QuotaLease> leases) {
+public record QuotaMessage(
+    String to,
+    List<QuotaDemand> needs,
+    List<QuotaLease> leases,
+    List<QuotaDeclaration> declarations) {
 
   public QuotaMessage {
     needs = List.copyOf(needs);
     leases = List.copyOf(leases);
+    declarations = declarations == null ? List.of() : List.copyOf(declarations);
   }
 }

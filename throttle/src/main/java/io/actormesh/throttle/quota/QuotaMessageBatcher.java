@@ -24,7 +24,7 @@ final class QuotaMessageBatcher {
     List<QuotaDemand> nodeReports = reports.computeIfAbsent(to, node -> new ArrayList<>());
     nodeReports.add(report);
     if (nodeReports.size() == MAX_BATCH_SIZE) {
-      messages.add(new QuotaMessage(to, nodeReports, List.of()));
+      messages.add(new QuotaMessage(to, nodeReports, List.of(), List.of()));
       reports.remove(to);
     }
   }
@@ -33,8 +33,21 @@ final class QuotaMessageBatcher {
     List<QuotaLease> nodeLeases = leases.computeIfAbsent(to, node -> new ArrayList<>());
     nodeLeases.add(lease);
     if (nodeLeases.size() == MAX_BATCH_SIZE) {
-      messages.add(new QuotaMessage(to, List.of(), nodeLeases));
+      messages.add(new QuotaMessage(to, List.of(), nodeLeases, List.of()));
       leases.remove(to);
+    }
+  }
+
+  /** Adds messages that send the declarations to every reachable peer. */
+  void broadcast(QuotaMembers members, List<QuotaDeclaration> declarations) {
+    for (int from = 0; from < declarations.size(); from += MAX_BATCH_SIZE) {
+      List<QuotaDeclaration> part =
+          declarations.subList(from, Math.min(declarations.size(), from + MAX_BATCH_SIZE));
+      for (String to : members.reachable()) {
+        if (!to.equals(members.self())) {
+          messages.add(new QuotaMessage(to, List.of(), List.of(), part));
+        }
+      }
     }
   }
 
@@ -43,9 +56,11 @@ final class QuotaMessageBatcher {
         (to, nodeReports) -> {
           List<QuotaLease> nodeLeases = leases.remove(to);
           messages.add(
-              new QuotaMessage(to, nodeReports, nodeLeases == null ? List.of() : nodeLeases));
+              new QuotaMessage(
+                  to, nodeReports, nodeLeases == null ? List.of() : nodeLeases, List.of()));
         });
-    leases.forEach((to, nodeLeases) -> messages.add(new QuotaMessage(to, List.of(), nodeLeases)));
+    leases.forEach(
+        (to, nodeLeases) -> messages.add(new QuotaMessage(to, List.of(), nodeLeases, List.of())));
     return messages;
   }
 }

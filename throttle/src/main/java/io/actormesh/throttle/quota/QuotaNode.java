@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.throttle.Rate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * One node's part of the distributed quota protocol. Calls are admitted locally, and shares are
@@ -31,8 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *   <li>If a coordinator fails, another node starts a new account for the key within two ticks.
  * </ul>
  *
- * <p>{@link #quota} and the returned quotas are thread-safe. All other methods must be called by
- * one thread at a time.
+ * <p>{@link #quota}, {@link #streamQuota}, {@link #streamQuotas} and the returned quotas are
+ * thread-safe. All other methods must be called by one thread at a time.
  */
 public final class QuotaNode {
 
@@ -43,6 +45,7 @@ public final class QuotaNode {
   public static final Duration LEASE_DURATION = Duration.ofSeconds(1);
 
   private final Map<String, Quota> quotas = new ConcurrentHashMap<>();
+  private final Map<String, StreamQuota> streamQuotas = new ConcurrentHashMap<>();
   private final Map<Key, QuotaAccount> accounts = new HashMap<>();
   private volatile QuotaMembers members;
   private volatile Runnable wake = () -> {};
@@ -79,10 +82,45 @@ public final class QuotaNode {
   }
 
   /**
+   * Returns the stream quota with the given name, creating it if necessary.
+   *
+   * @param onConflict receives a warning when another node declares a different limit; must not
+   *     block
+   * @throws IllegalArgumentException if the quota exists with a different limit
+   */
+  public StreamQuota streamQuota(
+      String name, Rate limit, Consumer<String> onConflict, long nowNanos) {
+    QuotaDeclaration declared =
+        new QuotaDeclaration(name, limit.permits() * 1e9 / limit.period().toNanos(), limit.burst());
+    StreamQuota quota =
+        requireNonNull(
+            streamQuotas.computeIfAbsent(
+                StreamQuota.id(name), id -> new StreamQuota(declared, this, onConflict, nowNanos)));
+    if (!quota.declared().equals(declared)) {
+      throw new IllegalArgumentException(
+          "rate of the stream quota '"
+              + name
+              + "': "
+              + declared.describe()
+              + " (expected: "
+              + quota.declared().describe()
+              + ", which this node has already declared). Use the same Rate or another name.");
+    }
+    return quota;
+  }
+
+  /** Returns the stream quotas that this node has declared. */
+  public List<StreamQuota> streamQuotas() {
+    return List.copyOf(streamQuotas.values());
+  }
+
+  /**
    * Returns whether this node neither uses nor coordinates a quota, and therefore needs no ticks.
    */
   public boolean isIdle() {
-    return quotas.isEmpty() && accounts.isEmpty();
+    return quotas.isEmpty()
+        && accounts.isEmpty()
+        && streamQuotas.values().stream().allMatch(StreamQuota::isIdle);
   }
 
   /** Updates the set of nodes that share the quotas. */
@@ -100,6 +138,12 @@ public final class QuotaNode {
   public void receive(String from, QuotaMessage message, long nowNanos) {
     message.needs().forEach(report -> receive(from, report, nowNanos));
     message.leases().forEach(lease -> receive(lease, nowNanos));
+    for (QuotaDeclaration declared : message.declarations()) {
+      StreamQuota quota = streamQuotas.get(StreamQuota.id(declared.name()));
+      if (quota != null) {
+        quota.receive(from, declared, nowNanos);
+      }
+    }
   }
 
   /**
@@ -109,6 +153,7 @@ public final class QuotaNode {
   public List<QuotaMessage> tick(long nowNanos) {
     QuotaMessageBatcher batch = new QuotaMessageBatcher();
     quotas.values().forEach(quota -> reportDemand(quota, batch, nowNanos));
+    tickStreamQuotas(batch, nowNanos);
     accounts.forEach(
         (key, account) ->
             account.tick(
@@ -135,17 +180,35 @@ public final class QuotaNode {
             share -> {
               QuotaDemand report = share.tick(quota.id(), clusterRate, equalShare, nowNanos);
               if (report != null) {
-                String coordinator = coordinator(quota.id(), share.key());
-                if (coordinator.equals(members.self())) {
-                  receive(coordinator, report, nowNanos);
-                } else {
-                  batch.add(coordinator, report);
-                }
+                send(report, batch, nowNanos);
               }
               if (share.expired()) {
                 quota.shares().remove(share);
               }
             });
+  }
+
+  private void tickStreamQuotas(QuotaMessageBatcher batch, long nowNanos) {
+    List<QuotaDeclaration> declarations = new ArrayList<>();
+    for (StreamQuota quota : streamQuotas.values()) {
+      QuotaDemand report = quota.tick(nowNanos);
+      if (report != null) {
+        send(report, batch, nowNanos);
+      }
+      if (quota.announce(nowNanos)) {
+        declarations.add(quota.declared());
+      }
+    }
+    batch.broadcast(members, declarations);
+  }
+
+  private void send(QuotaDemand report, QuotaMessageBatcher batch, long nowNanos) {
+    String coordinator = coordinator(report.quota(), report.key());
+    if (coordinator.equals(members.self())) {
+      receive(coordinator, report, nowNanos);
+    } else {
+      batch.add(coordinator, report);
+    }
   }
 
   private void receive(String node, QuotaDemand report, long nowNanos) {
@@ -163,6 +226,10 @@ public final class QuotaNode {
     Quota quota = quotas.get(lease.quota());
     if (quota != null) {
       quota.lease(lease, nowNanos);
+    }
+    StreamQuota streamQuota = streamQuotas.get(lease.quota());
+    if (streamQuota != null) {
+      streamQuota.lease(lease, nowNanos);
     }
   }
 

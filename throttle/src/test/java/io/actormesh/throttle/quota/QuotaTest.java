@@ -112,7 +112,7 @@ class QuotaTest {
     assertThat(admitted(quota, 1, 20, SECOND / 10)).isEqualTo(5);
     node.receive(
         "b",
-        new QuotaMessage("a", List.of(), List.of(new QuotaLease("shop/calls", 1, 100))),
+        new QuotaMessage("a", List.of(), List.of(new QuotaLease("shop/calls", 1, 100)), List.of()),
         SECOND / 10);
     assertThat(admitted(quota, 1, 20, SECOND / 10)).isZero();
     assertThat(admitted(quota, 1, 20, SECOND / 5)).isEqualTo(10);
@@ -122,7 +122,9 @@ class QuotaTest {
   void ignoresMessageForUnknownQuota() {
     QuotaNode node = singleNode();
     node.receive(
-        "b", new QuotaMessage("a", List.of(), List.of(new QuotaLease("other", 1, 100))), 0);
+        "b",
+        new QuotaMessage("a", List.of(), List.of(new QuotaLease("other", 1, 100)), List.of()),
+        0);
     assertThat(node.tick(0)).isEmpty();
   }
 
