@@ -11,6 +11,7 @@ import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
 import io.actormesh.testkit.MeshClusterBuilder.Spec;
+import io.actormesh.throttle.Rate;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,9 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.stream.javadsl.Flow;
 
 /**
  * A mesh of several nodes in this JVM. The nodes are real actor systems that are created with
@@ -84,6 +88,12 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   @Override
   public ExternalClient external(String service) {
     return firstRunning().external(service);
+  }
+
+  /** Returns a flow that uses the first running node's share of a mesh-wide quota. */
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    return firstRunning().throttle(name, rate, cost);
   }
 
   /** Returns the first running node's client for a view. */

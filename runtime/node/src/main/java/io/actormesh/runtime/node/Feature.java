@@ -50,6 +50,7 @@ interface Feature {
             node.externals(),
             node.remoteClusters(),
             node.metrics().limitHolders()),
+        new StreamQuotaFeature(node.membership(), node.quotas(), node.nodeClients().throttles()),
         new StoreFeature(node.durable().verifier),
         new KeyedFeature(node.durable().persistence, node.durable().keyed),
         new ConsumerFeature(

@@ -8,7 +8,11 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Flow;
 
 /**
  * The clients of a node that call as an authenticated user. Only the test kit creates them.
@@ -29,6 +33,11 @@ record IdentityClients(NodeClients node, String name, String identity) implement
   @Override
   public InstantSource clock() {
     return node.clock();
+  }
+
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String quota, Rate rate, ToLongFunction<T> cost) {
+    return node.throttles().flow(quota, rate, cost);
   }
 
   @Override

@@ -12,17 +12,21 @@ import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -73,6 +77,11 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   @Override
   public InstantSource clock() {
     return parts.nodeClients().clock();
+  }
+
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    return parts.nodeClients().throttles().flow(name, rate, cost);
   }
 
   @Override

@@ -15,12 +15,16 @@ import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.LocalViews;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** The clients that are available to the services hosted on a node. */
@@ -31,7 +35,8 @@ record NodeClients(
     Function<String, RoutedEntities> entities,
     LocalViews views,
     StoredDataAccess access,
-    InstantSource clock) {
+    InstantSource clock,
+    StreamThrottles throttles) {
 
   /**
    * Returns the clients for use by the given service. Calls made through these clients identify
@@ -97,6 +102,11 @@ record NodeClients(
     @Override
     public InstantSource clock() {
       return node.clock();
+    }
+
+    @Override
+    public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+      return node.throttles().flow(name, rate, cost);
     }
 
     @Override

@@ -126,7 +126,8 @@ final class NodeParts {
             this::entities,
             durable.views,
             new StoredDataAccess(network.accessGate, plan.policies()),
-            node.applicationClock);
+            node.applicationClock,
+            new StreamThrottles(name(), quotas, timers()));
     var threads = new HealthThreads(durable.node.blocking(), node.timers, random());
     this.health =
         started.add(

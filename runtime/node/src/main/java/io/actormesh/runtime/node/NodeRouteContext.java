@@ -7,11 +7,15 @@ import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.stream.javadsl.Flow;
 
 /** The {@link RouteContext} of a node. */
 final class NodeRouteContext implements RouteContext {
@@ -62,6 +66,11 @@ final class NodeRouteContext implements RouteContext {
   @Override
   public InstantSource clock() {
     return clients.clock();
+  }
+
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    return clients.throttle(name, rate, cost);
   }
 
   @Override

@@ -8,8 +8,12 @@ import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.stream.javadsl.Flow;
 
 /**
  * The clients of a behavior that is started only to read its configuration. Its {@code
@@ -36,6 +40,11 @@ record ProbeClients(ServiceClients real, ActorRef<?> ignoreRef) implements Servi
   @Override
   public InstantSource clock() {
     return real.clock();
+  }
+
+  @Override
+  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    return real.throttle(name, rate, cost);
   }
 
   @Override

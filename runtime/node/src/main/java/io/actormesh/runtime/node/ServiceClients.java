@@ -10,7 +10,11 @@ import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.view.View;
 import io.actormesh.runtime.view.ViewClient;
+import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Flow;
 
 /**
  * Provides the clients that a service uses to call other services. Calls made through these clients
@@ -32,6 +36,43 @@ public interface ServiceClients {
    *     configured there is looked up by this name and uses the default settings
    */
   ExternalClient external(String service);
+
+  /**
+   * Returns a flow that limits a stream to a mesh-wide quota, in which each element costs one
+   * permit. See {@link #throttle(String, Rate, ToLongFunction)} for the details.
+   *
+   * <pre>{@code
+   * source.via(node.throttle("partner", Rate.perSecond(100)))
+   * }</pre>
+   */
+  default <T> Flow<T, T, NotUsed> throttle(String name, Rate rate) {
+    return throttle(name, rate, element -> 1);
+  }
+
+  /**
+   * Returns a flow that limits a stream to a mesh-wide quota. All streams that use the same name,
+   * on any node and in any service, share the rate. The flow backpressures, keeps the order of the
+   * elements and drops none. It can be materialized any number of times.
+   *
+   * <p>Each node enforces its share locally, and unused shares move to the nodes that need them.
+   * The total may briefly exceed the rate while shares move. If nodes declare different rates for
+   * one name, the lowest applies and the nodes report a warning.
+   *
+   * <p>The stream fails with an {@link IllegalStateException} when this node stops or is removed
+   * from the mesh.
+   *
+   * @param name the name of the quota; the node keeps a quota until it stops, so do not derive
+   *     names from an unbounded set of values
+   * @param rate the limit for the whole mesh; its burst is divided equally among the nodes
+   * @param cost returns the number of permits that an element uses, which must not be negative; an
+   *     element may cost more than the burst, and then delays the following elements
+   * @throws IllegalArgumentException if the name is blank, or if this node has already declared the
+   *     name with a different rate
+   */
+  default <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
+    throw new UnsupportedOperationException(
+        "This ServiceClients instance does not provide access to the stream quota " + name);
+  }
 
   /** Returns a publisher for a topic, regardless of where the topic is hosted. */
   default <T> Publisher<T> publisher(Topic<T> topic) {

@@ -48,6 +48,10 @@ public final class MetricSource<T> {
   /** This node's share and usage of each cluster-wide quota. */
   public static final MetricSource<List<QuotaSnapshot>> QUOTAS = new MetricSource<>(List.of());
 
+  /** This node's share and usage of each quota that streams share. */
+  public static final MetricSource<List<StreamQuotaSnapshot>> STREAM_QUOTAS =
+      new MetricSource<>(List.of());
+
   /** The current status of each health check of the hosted services. */
   public static final MetricSource<List<HealthCheckSnapshot>> HEALTH_CHECKS =
       new MetricSource<>(List.of());

@@ -82,6 +82,11 @@ final class SampleMetrics {
     metrics
         .sources()
         .register(
+            MetricSource.STREAM_QUOTAS,
+            () -> List.of(new StreamQuotaSnapshot("partner", 100, 33.3, 20, false)));
+    metrics
+        .sources()
+        .register(
             MetricSource.STUCK_HANDLERS,
             () -> List.of(new StuckHandlerCount("carts", "checkout", 1)));
     metrics

@@ -30,6 +30,7 @@ final class MeshCollector implements MultiCollector {
     families.addAll(HedgeFamilies.of(metrics.sources().read(MetricSource.HEDGES)));
     families.addAll(IdempotencyFamilies.of(metrics.idempotency()));
     families.addAll(QuotaFamilies.of(metrics.sources().read(MetricSource.QUOTAS)));
+    families.addAll(StreamQuotaFamilies.of(metrics.sources().read(MetricSource.STREAM_QUOTAS)));
     families.addAll(HostFamilies.of(metrics.instances(), metrics.hostRejections()));
     families.addAll(ServedFamilies.of(metrics.sources().read(MetricSource.SERVER_LIMITS)));
     families.add(ServedFamilies.denied(metrics.access()));
