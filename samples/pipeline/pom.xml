@@ -22,6 +22,11 @@
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-throttle</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -7,6 +7,9 @@
     </encoder>
   </appender>
   <logger name="org.apache.pekko" level="WARN"/>
+  <!-- This logger warns about every closed connection to a node. Actormesh already logs which node left and why. -->
+  <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
+  <logger name="io.actormesh" level="INFO"/>
   <root level="OFF">
     <appender-ref ref="STDOUT"/>
   </root>

@@ -9,6 +9,8 @@ import io.actormesh.throttle.Rate;
 import io.actormesh.throttle.RateLimiter;
 import io.actormesh.throttle.stream.Admission;
 import io.actormesh.throttle.stream.ConcurrencyLimit;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +24,9 @@ import org.apache.pekko.stream.javadsl.Source;
 /**
  * Demonstrates the throttling stages without a mesh. A burst of export jobs passes a rate limit,
  * which rejects the excess, and a concurrency limit, which protects the renderer.
+ *
+ * <p>With arguments, it runs the {@link Partner}, or a {@link Worker} that shares a quota with
+ * other JVMs.
  */
 public final class PipelineApp {
 
@@ -75,7 +80,20 @@ public final class PipelineApp {
     }
   }
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
+    if (args.length == 0) {
+      runExports();
+    } else if (args.length == 2 && args[0].equals("partner")) {
+      Partner.run(Integer.parseInt(args[1]));
+    } else if (args.length == 2 && args[0].equals("worker")) {
+      Worker.run(URI.create(args[1]));
+    } else {
+      System.err.println("Usage: java -jar pipeline.jar [partner PORT | worker PARTNER_URL]");
+      System.exit(2);
+    }
+  }
+
+  private static void runExports() {
     ActorSystem system = ActorSystem.create("pipeline");
     try {
       Source.range(1, 10)

@@ -1,4 +1,6 @@
-/** A sample that throttles a Pekko stream without a mesh. */
+/**
+ * A sample that throttles a Pekko stream without a mesh, or with a quota that several nodes share.
+ */
 @NullMarked
 package io.actormesh.samples.pipeline;
 
