@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -69,6 +71,27 @@ class BaggageHeadersTest {
   }
 
   @Test
+  void ruleHeaderInUtf8IsReadableIfAListedHeaderWouldBeAccepted() {
+    String accepted = received("Zoë");
+    assertThat(extract("X-Tenant: " + accepted).get("x-tenant")).isEqualTo(accepted);
+    assertThat(extract("X-Tier: " + accepted).get("x-tier")).isEqualTo(accepted);
+
+    for (String value : List.of("Ärzte", "Straße", "日本")) {
+      assertThatExceptionOfType(InvalidRequestException.class)
+          .isThrownBy(() -> extract("X-Tenant: " + received(value)));
+      assertThat(extract("X-Tier: " + received(value)).get("x-tier")).isNull();
+    }
+  }
+
+  @Test
+  void percentEncodedUtf8IsDecodedForListedAndRuleHeaders() {
+    Baggage baggage = extract("baggage: x-tenant=%C3%84rzte,x-tier=%E6%97%A5%E6%9C%AC");
+
+    assertThat(baggage.get("x-tenant")).isEqualTo("Ärzte");
+    assertThat(baggage.get("x-tier")).isEqualTo("日本");
+  }
+
+  @Test
   void credentialsAreOnlyPropagatedAsDigests() {
     RuleHeader digest = new RuleHeader(HeaderDigest.of("secret"), true);
     assertThat(extract("Authorization: secret", "X-Key: secret").ruleHeaders())
@@ -90,6 +113,11 @@ class BaggageHeadersTest {
 
     assertThat(baggage.get("x-tenant")).isEqualTo("acme");
     assertThat(baggage.forRule("baggage")).isEqualTo("x-tenant=acme");
+  }
+
+  /** Returns a UTF-8 header value as the HTTP server reads it, with one character per byte. */
+  private static String received(String value) {
+    return new String(value.getBytes(UTF_8), ISO_8859_1);
   }
 
   private static Baggage extract(String... headers) {
