@@ -61,7 +61,9 @@ final class SqlErrors {
     // The pool's exception reports only a connection timeout. The driver's last error is attached
     // as its cause.
     SQLException error = failure.getCause() instanceof SQLException cause ? cause : failure;
-    return String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+    String line = String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+    // Callers continue the sentence or add their own period.
+    return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
   }
 
   /**

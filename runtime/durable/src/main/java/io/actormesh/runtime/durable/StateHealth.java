@@ -154,10 +154,12 @@ public final class StateHealth {
             warnings.add(
                 String.format(
                     Locale.ROOT,
-                    "%d reminders of %s have been due for over %d s. To list them, run 'meshctl"
+                    "%d %s of %s %s been due for over %d s. For details, run 'meshctl"
                         + " entities reminders %s'.",
                     count,
+                    count == 1 ? "reminder" : "reminders",
                     service,
+                    count == 1 ? "has" : "have",
                     ReminderSender.OVERDUE_AFTER.toSeconds(),
                     service));
           }
