@@ -60,6 +60,11 @@ final class JdbcStoreMarkers implements StoreMarkers {
   }
 
   @Override
+  public boolean contains(String other) {
+    return run(connection -> table.read(connection, other)).isPresent();
+  }
+
+  @Override
   public void create() {
     var unused =
         run(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.testkit.MeshCluster;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class ConsumerOutageTest {
 
   @Test
-  void registrationAndAcknowledgementsAreRepeatedAndNoThreadRemains() throws Exception {
+  void startWaitsAndAcknowledgementsAreRepeatedAndNoThreadRemains() throws Exception {
     BlogReader reader = new BlogReader();
     CountDownLatch started = new CountDownLatch(1);
     CompletableFuture<Boolean> gate = new CompletableFuture<>();
@@ -45,10 +46,12 @@ class ConsumerOutageTest {
                     })
                 .start()) {
       database.crash();
-      var starting = CompletableFuture.supplyAsync(mesh::start);
-      await()
-          .atMost(90, SECONDS)
-          .until(() -> mesh.nodes().size() == 2 || starting.isCompletedExceptionally());
+      CompletableFuture<MeshNode> starting;
+      try (LogLines log = new LogLines()) {
+        starting = CompletableFuture.supplyAsync(mesh::start);
+        log.awaitLine("Failed to access the state database");
+      }
+      assertThat(starting).isNotDone();
       database.startProcess();
       var consumers = starting.get(90, SECONDS).consumers();
       await().atMost(60, SECONDS).until(() -> consumers.warnings().isEmpty());

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.test.UnusedPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -119,8 +120,21 @@ class OneDatabaseTest {
   }
 
   private Node start(String name, String url, String settings, Node... seeds) throws Exception {
-    int adminPort = UnusedPorts.next();
     String seed = seeds.length == 0 ? "" : "127.0.0.1:" + seeds[0].running().clusterPort();
+    return start(name, url, settings, seed, diaryHost());
+  }
+
+  private static MeshNodeBuilder diaryHost() {
+    return MeshNode.builder()
+        .host(
+            Diary.CONTRACT,
+            Diary.placement(),
+            key -> new Diary(PersistenceId.ofUniqueId("diary|" + key)));
+  }
+
+  private Node start(
+      String name, String url, String settings, String seed, MeshNodeBuilder builder) {
+    int adminPort = UnusedPorts.next();
     var config =
         ConfigFactory.parseMap(
                 Map.of(
@@ -130,13 +144,9 @@ class OneDatabaseTest {
             .withFallback(ConfigFactory.parseString(SETTINGS + settings))
             .withFallback(ConfigFactory.load());
     CompletionStage<MeshNode> started =
-        MeshNode.builder()
+        builder
             .config(config)
             .environment(Map.of("MESH_NODE", name, "MESH_SEEDS", seed))
-            .host(
-                Diary.CONTRACT,
-                Diary.placement(),
-                key -> new Diary(PersistenceId.ofUniqueId("diary|" + key)))
             .startAsync();
     Node node = new Node(adminPort, started.toCompletableFuture());
     nodes.add(node);
@@ -160,6 +170,7 @@ class OneDatabaseTest {
       log.awaitLine(copy.url() + " is not the database " + production.url());
     }
     onCopy.awaitAdmin("/health/ready", 503, copy.url(), production.url(), "MESH_STATE_URL");
+    assertThat(onCopy.admin("/health/ready").body()).doesNotContain("is joining");
     onEmpty.awaitAdmin("/health/ready", 503, empty.url(), production.url());
     first.awaitAdmin("/mesh/v1/check", 200, copy.url(), empty.url(), production.url());
     first.appendToAll(2);
@@ -210,6 +221,64 @@ class OneDatabaseTest {
     await().atMost(60, SECONDS).until(() -> second.partitionOwners() == 2);
     second.appendToAll(2);
     second.awaitAdmin("/health/ready", 200, "ready");
+  }
+
+  @Test
+  void nodesThatStartDuringAnOutageWaitAndTheOneWithAWrongDatabaseFailsToStart() throws Exception {
+    PostgresDatabase production = own(PostgresDatabase.create());
+    PostgresDatabase other = own(PostgresDatabase.create());
+    String user = production.name() + "_late";
+    String settings = "actormesh.state.user = " + user;
+    int port = UnusedPorts.next();
+    Node right = start("right", production.url(), settings + "\nactormesh.cluster.port = " + port);
+    right.awaitAdmin("/health/ready", 503, "Failed to access the state database");
+    Node wrong = start("wrong", other.url(), settings + "r", "127.0.0.1:" + port, diaryHost());
+    wrong.awaitAdmin("/health/ready", 503, "Failed to access the state database");
+    assertThat(wrong.started()).isNotDone();
+    assertThat(right.started()).isNotDone();
+
+    production.execute("create user " + user + " superuser");
+    right.appendToAll(1);
+    production.execute("create user " + user + "r superuser");
+
+    assertThatThrownBy(wrong::running)
+        .hasMessageContainingAll("is not the database", "MESH_STATE_URL");
+    right.appendToAll(2);
+    assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
+  }
+
+  @Test
+  void nodeWithAnEmptyDatabaseIsRejectedAfterTheOnlyHostHasCrashed() throws Exception {
+    PostgresDatabase production = own(PostgresDatabase.create());
+    PostgresDatabase empty = own(PostgresDatabase.create());
+    Node gateway = start("gateway", production.url(), "", "", MeshNode.builder());
+    Node host = start("host", production.url(), "", gateway);
+    host.appendToAll(1);
+    // Without a writable database, the host cannot take part in a comparison.
+    empty.execute("alter database " + production.name() + " allow_connections false");
+    Node onEmpty = start("on-empty", empty.url(), "", gateway);
+    onEmpty.awaitAdmin("/health/ready", 503, "node host does not respond or cannot write");
+
+    get(host.running().kill());
+
+    onEmpty.awaitAdmin("/health/ready", 503, "in which node host stored diary");
+    assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
+  }
+
+  @Test
+  void newNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
+    PostgresDatabase database = own(PostgresDatabase.create());
+    database.execute(Schema.all(Database.POSTGRESQL));
+    String readOnly = "alter database " + database.name() + " set default_transaction_read_only = ";
+    database.execute(readOnly + "on");
+
+    Node node = start("only", database.url() + "?targetServerType=any", "");
+
+    node.awaitAdmin("/health/ready", 503, "read-only");
+    assertThat(node.started()).isNotDone();
+
+    own(PostgresDatabase.create()).execute(readOnly + "off");
+    node.appendToAll(1);
   }
 
   @Test

@@ -15,6 +15,9 @@ public interface StoreMarkers extends AutoCloseable {
   /** Returns the token in this node's marker, or empty if the marker or its table is missing. */
   Optional<String> read();
 
+  /** Returns whether the database contains another node's marker. */
+  boolean contains(String node);
+
   /**
    * Writes this node's marker, and creates missing tables if the settings allow it.
    *

@@ -67,12 +67,10 @@ final class DurableParts {
             system.timers,
             leaving);
     List<String> verified = StoreFeature.verifiedServices(plan);
-    Runnable shutDown = () -> Lifecycle.onDatabaseRejected(actors);
     verifier =
         verified.isEmpty()
             ? Optional.empty()
-            : Optional.of(
-                new StoreVerifier(node, verified, network.membership, system.random, shutDown));
+            : Optional.of(new StoreVerifier(node, verified, network.membership, system.random));
     persistence =
         new NodePersistence(
             node,

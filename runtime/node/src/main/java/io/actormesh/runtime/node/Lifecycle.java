@@ -121,9 +121,17 @@ final class Lifecycle {
     var unused = shutDown(cause == null ? Reason.GUARDIAN_STOPPED : GuardianFailed.GUARDIAN_FAILED);
   }
 
-  /** Drains and stops the node of an actor system, so that other hosts take over its partitions. */
-  static void onDatabaseRejected(ActorSystem<?> system) {
-    var unused = CoordinatedShutdown.get(system).runAll(DatabaseRejected.DATABASE_REJECTED);
+  /** Drains and stops the node, so that the other hosts take over its partitions. */
+  void onDatabaseRejected(String problem) {
+    LOG.error(
+        "Node {} is shutting down, so that the other nodes take over its partitions", parts.name());
+    ExitLogLine.logAfter(
+        "Node "
+            + parts.name()
+            + " terminated because it cannot use the state database of its mesh. "
+            + problem,
+        terminated);
+    var unused = shutDown(DatabaseRejected.DATABASE_REJECTED);
   }
 
   /** Drains and stops the node like {@link #drainAndStop}, but never exits the JVM. */

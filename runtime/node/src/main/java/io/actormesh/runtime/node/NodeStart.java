@@ -6,6 +6,7 @@ import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.JoinFailedException;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.NodeSettings.Profile;
+import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.time.Timers;
@@ -111,6 +112,7 @@ final class NodeStart {
         .thenCompose(done -> startGuardian())
         .thenCompose(done -> runPhase(Phase.OPENING))
         .thenCompose(done -> runStep("warm up", awaitWarmUp))
+        .thenCompose(done -> runStep("verify the state database", this::awaitVerifiedDatabase))
         .thenCompose(done -> runStep("announce readiness", this::publishReady))
         .thenCompose(done -> runPhase(Phase.ANNOUNCED))
         .thenApply(done -> becomeReady());
@@ -177,6 +179,7 @@ final class NodeStart {
         node.name(),
         formation.method().describe(),
         formation.joinTimeout());
+    var unused = joined.thenRun(node.state()::onJoined);
     return joined;
   }
 
@@ -197,6 +200,14 @@ final class NodeStart {
                   .whenStarted()
                   .thenApplyAsync(done -> done, node.system().executionContext());
             });
+  }
+
+  /** Waits until the database is verified again, if it has been replaced during the startup. */
+  private CompletionStage<Done> awaitVerifiedDatabase() {
+    return node.durable()
+        .verifier
+        .map(StoreVerifier::whenVerified)
+        .orElseGet(() -> CompletableFuture.completedFuture(Done.getInstance()));
   }
 
   private CompletionStage<Done> publishReady() {
@@ -230,6 +241,11 @@ final class NodeStart {
 
   private CompletionStage<MeshNode> onStarted() {
     guardianEnded.whenComplete((done, failure) -> assembly.lifecycle().onGuardianEnded(failure));
+    node.durable()
+        .verifier
+        .ifPresent(
+            verifier ->
+                verifier.whenRejected().thenAccept(assembly.lifecycle()::onDatabaseRejected));
     return CompletableFuture.completedFuture(new MeshNode(assembly));
   }
 

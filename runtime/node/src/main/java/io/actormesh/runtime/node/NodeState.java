@@ -8,7 +8,7 @@ final class NodeState {
 
   /** The lifecycle phases, in order. A node may skip phases. */
   enum Phase {
-    STARTING("The node is joining the mesh."),
+    STARTING("The node has joined the mesh and is starting."),
     READY("The node is ready."),
     DRAINING("The node is draining."),
     KILLED("The node is terminating.");
@@ -21,6 +21,7 @@ final class NodeState {
   }
 
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.STARTING);
+  private volatile boolean joined;
 
   boolean isReady() {
     return phase.get() == Phase.READY;
@@ -34,7 +35,14 @@ final class NodeState {
 
   /** Returns a human-readable description of the current phase. */
   String describe() {
-    return Objects.requireNonNull(phase.get()).description;
+    Phase current = Objects.requireNonNull(phase.get());
+    return current == Phase.STARTING && !joined
+        ? "The node is joining the mesh."
+        : current.description;
+  }
+
+  void onJoined() {
+    joined = true;
   }
 
   void becomeReady() {

@@ -2,6 +2,7 @@ package io.actormesh.runtime.durable.store;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.registry.PeerActors;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -53,6 +55,24 @@ final class ClusterStorePeers implements StorePeers {
   }
 
   @Override
+  public boolean isReady(NodeId node) {
+    return membership
+        .registry()
+        .snapshot()
+        .entry(node)
+        .filter(entry -> entry.state() == NodeState.READY)
+        .isPresent();
+  }
+
+  /** Returns whether a member runs or starts services, rather than waiting for its database. */
+  boolean runsServices(Member member) {
+    RegistrySnapshot snapshot = membership.registry().snapshot();
+    return snapshot.isStarting(member.id())
+        ? !member.roles().contains(StoreVerifier.ROLE)
+        : snapshot.candidateNodes().contains(member.id());
+  }
+
+  @Override
   public boolean hasEarlierRelease(String service) {
     RegistrySnapshot snapshot = membership.registry().snapshot();
     return others(KeyedServices.role(service))
@@ -64,19 +84,21 @@ final class ClusterStorePeers implements StorePeers {
    * Returns whether another member depends on this node to run a cluster singleton, or soon will.
    * Pekko assigns singletons and shard coordinators to the oldest member with their role, even if
    * that member has not started them.
+   *
+   * @param dependent selects the members that need their singletons
    */
-  boolean isNextSingletonHost() {
+  boolean isNextSingletonHost(Predicate<Member> dependent) {
     RegistrySnapshot snapshot = membership.registry().snapshot();
     ToIntFunction<NodeId> ranks = ranks();
     int self = ranks.applyAsInt(snapshot.self());
     Set<String> roles = membership.view().selfMember().map(Member::roles).orElse(Set.of());
     for (String role : roles) {
-      List<NodeId> others = others(role).map(Member::id).toList();
       boolean olderStays =
-          others.stream()
+          others(role)
+              .map(Member::id)
               .filter(node -> snapshot.candidateNodes().contains(node) || snapshot.isStarting(node))
               .anyMatch(node -> ranks.applyAsInt(node) < self);
-      if (!others.isEmpty() && !olderStays) {
+      if (others(role).anyMatch(dependent) && !olderStays) {
         return true;
       }
     }

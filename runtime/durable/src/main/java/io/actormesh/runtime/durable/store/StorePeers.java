@@ -12,6 +12,9 @@ interface StorePeers {
   /** Returns the other hosts of a service that verify their databases, oldest first. */
   List<NodeId> hosts(String service);
 
+  /** Returns whether a node has announced that it is ready, even if it is now unreachable. */
+  boolean isReady(NodeId node);
+
   /** Returns whether a ready node hosts the service without verifying its database. */
   boolean hasEarlierRelease(String service);
 

@@ -7,11 +7,14 @@ import io.actormesh.runtime.durable.store.StoreRequest.Status;
 import io.actormesh.runtime.durable.store.Verdict.Kind;
 import io.actormesh.runtime.state.StoreMarkers;
 import io.actormesh.runtime.state.StoreUnavailableException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,7 +24,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>If no host is verified, the node claims that its database is the right one. It announces the
  * claim before it requests the statuses, so of two concurrent claimants at least one sees the
- * other. The one with the lower ID proceeds.
+ * other. The one with the lower ID proceeds. If the node has seen verified hosts that have since
+ * stopped, its database must contain the marker of one of them.
  *
  * <p>Attempts block and must not overlap. Any thread may call {@link #status}.
  */
@@ -46,6 +50,10 @@ final class StoreVerification {
   private final StorePeers peers;
   private final RandomGenerator random;
   private final Set<String> confirmed = new HashSet<>();
+
+  /** The names of the verified hosts that this node has seen, by service. */
+  private final Map<String, Map<NodeId, String>> seenHosts = new HashMap<>();
+
   private volatile Status status = Status.UNVERIFIED;
   private String nonce = "";
   private int misses;
@@ -55,6 +63,11 @@ final class StoreVerification {
     this.markers = markers;
     this.peers = peers;
     this.random = random;
+  }
+
+  /** Returns the name of a node's marker. */
+  static String marker(NodeId node) {
+    return Long.toHexString(node.incarnation());
   }
 
   Status status() {
@@ -88,7 +101,10 @@ final class StoreVerification {
     // too, so they must not reject this node.
     List<String> services =
         self.services().stream().filter(service -> !peers.hasEarlierRelease(service)).toList();
+    // Ready hosts are recorded first, because a crashed one can be removed during the requests.
+    recordHosts(services, peers::isReady);
     Map<NodeId, Reply> statuses = peers.statuses(hosts(services));
+    recordHosts(services, host -> has(statuses, host, Status.VERIFIED));
     Verdict compared = compare(services, statuses);
     if (compared.kind() != Kind.VERIFIED) {
       withdrawClaim();
@@ -98,7 +114,17 @@ final class StoreVerification {
       return compared;
     }
     List<String> open = services.stream().filter(service -> !confirmed.contains(service)).toList();
-    return claim(hosts(open), statuses).orElse(compared);
+    return claim(open, statuses).orElse(compared);
+  }
+
+  private void recordHosts(List<String> services, Predicate<NodeId> verified) {
+    for (String service : services) {
+      for (NodeId host : peers.hosts(service)) {
+        if (verified.test(host)) {
+          seenHosts.computeIfAbsent(service, any -> new TreeMap<>()).put(host, peers.name(host));
+        }
+      }
+    }
   }
 
   /** Accepts only a database that has the marker again, or that another host vouches for. */
@@ -160,9 +186,7 @@ final class StoreVerification {
         return new Verdict(Kind.FAULTY, String.valueOf(failure.getMessage()));
       }
       String name = peers.name(host);
-      if (self.development()
-          && StateSettings.isInProcess(self.location())
-          && StateSettings.isInProcess(location)) {
+      if (allowsSeparateH2() && StateSettings.isInProcess(location)) {
         markers.create();
         confirmed.add(service);
         return Verdict.separateH2(service, self.location(), name, location);
@@ -176,7 +200,7 @@ final class StoreVerification {
     }
     if (mismatch.isEmpty()) {
       misses = 0;
-      return Verdict.waiting(self.location(), peers.name(verified.get(0)));
+      return waitFor(verified.get(0));
     }
     return ++misses < MISSES_TO_REJECT ? Verdict.UNDECIDED : mismatch.get();
   }
@@ -184,14 +208,20 @@ final class StoreVerification {
   /**
    * Declares this node's database verified, or returns the verdict that prevents it.
    *
-   * @param rivals the hosts of the services that have no verified host
+   * @param services the services that have no verified host
    */
-  private Optional<Verdict> claim(List<NodeId> rivals, Map<NodeId, Reply> statuses) {
+  private Optional<Verdict> claim(List<String> services, Map<NodeId, Reply> statuses) {
+    List<NodeId> rivals = hosts(services);
     for (NodeId rival : rivals) {
       if (!statuses.containsKey(rival)) {
         withdrawClaim();
-        return Optional.of(Verdict.waiting(self.location(), peers.name(rival)));
+        return Optional.of(waitFor(rival));
       }
+    }
+    Optional<Verdict> mismatch = compareWithStoppedHosts(services);
+    if (mismatch.isPresent()) {
+      withdrawClaim();
+      return mismatch;
     }
     List<NodeId> claimants =
         rivals.stream().filter(rival -> !has(statuses, rival, Status.UNVERIFIED)).toList();
@@ -210,6 +240,36 @@ final class StoreVerification {
     }
     markers.create();
     return Optional.empty();
+  }
+
+  /** Returns a mismatch if the database has no marker of the hosts that a service has had. */
+  private Optional<Verdict> compareWithStoppedHosts(List<String> services) {
+    if (allowsSeparateH2()) {
+      return Optional.empty();
+    }
+    for (String service : services) {
+      Map<NodeId, String> hosts = seenHosts.getOrDefault(service, Map.of());
+      if (!hosts.isEmpty()
+          && hosts.keySet().stream().noneMatch(host -> markers.contains(marker(host)))) {
+        String name = hosts.values().iterator().next();
+        return Optional.of(Verdict.missingMarker(service, self.location(), name));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the verdict for a host that does not respond or cannot write.
+   *
+   * @throws StoreUnavailableException if this node's database fails too, which is the likely cause
+   */
+  private Verdict waitFor(NodeId host) {
+    var unused = markers.read();
+    return Verdict.waiting(self.location(), peers.name(host));
+  }
+
+  private boolean allowsSeparateH2() {
+    return self.development() && StateSettings.isInProcess(self.location());
   }
 
   private void withdrawClaim() {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.partition.ShardingReplicator;
 import io.actormesh.runtime.durable.store.StoreRequest.Reply;
+import io.actormesh.runtime.durable.store.StoreRequest.Status;
 import io.actormesh.runtime.durable.store.Verdict.Kind;
 import io.actormesh.runtime.state.StoreMarkers;
 import io.actormesh.runtime.state.StoreUnavailableException;
@@ -38,12 +39,16 @@ public final class StoreVerifier implements AutoCloseable {
   private final DurableNode node;
   private final List<String> services;
   private final String location;
-  private final Runnable shutDown;
   private final StoreMarkers markers;
   private final ClusterStorePeers peers;
   private final StoreVerification verification;
-  private final CompletableFuture<Done> mayStart = new CompletableFuture<>();
+  private final CompletableFuture<String> rejected = new CompletableFuture<>();
+
+  /** The result of the current verification. It is replaced when the marker is lost. */
+  private volatile CompletableFuture<Done> verified = new CompletableFuture<>();
+
   private volatile Verdict verdict = Verdict.UNDECIDED;
+  private volatile boolean waitedForOutage;
   private volatile boolean replicating;
   private volatile boolean closed;
 
@@ -51,21 +56,15 @@ public final class StoreVerifier implements AutoCloseable {
    * Creates a verifier without accessing the database. Call it before the node joins.
    *
    * @param services the services whose state the node stores or reads
-   * @param shutDown drains and stops the node
    */
   public StoreVerifier(
-      DurableNode node,
-      List<String> services,
-      Membership membership,
-      RandomGenerator random,
-      Runnable shutDown) {
+      DurableNode node, List<String> services, Membership membership, RandomGenerator random) {
     NodeId id = Membership.nodeId(node.system());
-    String marker = Long.toHexString(id.incarnation());
+    String marker = StoreVerification.marker(id);
     boolean development = node.settings().profile() != NodeSettings.Profile.PROD;
     this.node = node;
     this.services = services;
     this.location = node.settings().state().toString();
-    this.shutDown = shutDown;
     this.markers = node.state().store().orElseThrow().markers(node.settings().state(), marker);
     this.peers =
         new ClusterStorePeers(
@@ -79,10 +78,7 @@ public final class StoreVerifier implements AutoCloseable {
     var unused = PeerActors.<StoreRequest>serve(node.system(), ACTOR_NAME, this::onRequest);
   }
 
-  /**
-   * Starts the verification. The stage completes when the node may start its services: its database
-   * is verified, or it is unavailable and no other host is verified.
-   */
+  /** Starts the verification, and returns {@link #whenVerified}. */
   public CompletionStage<Done> start() {
     if (services.stream().anyMatch(peers::hasEarlierRelease)) {
       LOG.info(
@@ -91,36 +87,53 @@ public final class StoreVerifier implements AutoCloseable {
           location);
     }
     node.blocking().execute(this::attempt);
-    return mayStart;
+    return verified;
+  }
+
+  /**
+   * Returns a stage that completes when the database is verified, or is verified again if it has
+   * been replaced. The stage fails if the node must stop.
+   */
+  public CompletionStage<Done> whenVerified() {
+    return verified;
+  }
+
+  /** Returns a stage that completes with the problem and its fix when the node must stop. */
+  public CompletionStage<String> whenRejected() {
+    return rejected;
   }
 
   private void attempt() {
     if (closed || node.leaving().getAsBoolean()) {
       return;
     }
+    boolean initial = verification.status() != Status.VERIFIED;
     if (verdict.kind() != Kind.MISMATCH) {
       try {
         report(verification.attempt());
       } catch (RuntimeException unusable) {
-        if (mayStart.completeExceptionally(unusable)) {
+        if (initial) {
+          verified.completeExceptionally(unusable);
           return;
         }
         report(new Verdict(Kind.UNAVAILABLE, String.valueOf(unusable.getMessage())));
       }
     }
-    Kind kind = verdict.kind();
-    if (kind == Kind.VERIFIED) {
+    if (verdict.kind() == Kind.VERIFIED) {
+      // A loss of the marker can replace the field as soon as the database is trusted.
+      CompletableFuture<Done> result = verified;
       markers.trust(this::onMarkerLost);
-      mayStart.complete(Done.getInstance());
+      result.complete(Done.getInstance());
       return;
     }
-    if (kind == Kind.UNAVAILABLE) {
-      mayStart.complete(Done.getInstance());
+    if (verdict.kind() == Kind.UNAVAILABLE) {
+      waitedForOutage = true;
     }
-    if ((kind == Kind.FAULTY || kind == Kind.MISMATCH) && leaveIfNeeded()) {
+    if (mustStop(initial)) {
+      reject(verdict.message());
       return;
     }
-    if (!mayStart.isDone() && !verdict.message().isEmpty() && !replicating) {
+    if (initial && !verdict.message().isEmpty() && !replicating) {
       replicating = true;
       node.services().forEach(service -> ShardingReplicator.start(node, service.name()));
     }
@@ -128,24 +141,32 @@ public final class StoreVerifier implements AutoCloseable {
   }
 
   /**
-   * Stops a node that would otherwise harm the verified hosts, because it holds partitions or would
-   * block their singletons. Any other node stays, so that its readiness probe shows the problem.
+   * Returns whether the node must stop. It does if it holds partitions or would block the
+   * singletons of other nodes. It also does if an outage has hidden a mismatch, which would
+   * otherwise look like the outage continuing. Any other node stays, so that its readiness probe
+   * shows the problem.
+   *
+   * @param initial whether the node has never been verified, and so has started no service
    */
-  private boolean leaveIfNeeded() {
-    if (mayStart.isDone()) {
-      LOG.error("This node is shutting down, so that the other nodes take over its partitions.");
-      shutDown.run();
-      return true;
-    }
-    return peers.isNextSingletonHost()
-        && mayStart.completeExceptionally(
-            new StartRejectedException(
-                "This node cannot use the state database of its mesh.",
-                List.of(verdict.message()),
-                null));
+  private boolean mustStop(boolean initial) {
+    return switch (verdict.kind()) {
+      case MISMATCH -> !initial || waitedForOutage || peers.isNextSingletonHost(member -> true);
+      case FAULTY -> !initial || peers.isNextSingletonHost(member -> true);
+      // Nodes that wait for the same database must not stop each other.
+      case UNAVAILABLE -> initial && peers.isNextSingletonHost(peers::runsServices);
+      case VERIFIED, UNDECIDED -> false;
+    };
+  }
+
+  private void reject(String problem) {
+    verified.completeExceptionally(
+        new StartRejectedException(
+            "This node cannot use the state database of its mesh.", List.of(problem), null));
+    rejected.complete(problem);
   }
 
   private void onMarkerLost() {
+    verified = new CompletableFuture<>();
     report(Verdict.replaced(location));
     node.blocking().execute(this::attempt);
   }

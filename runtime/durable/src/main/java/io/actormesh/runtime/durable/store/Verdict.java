@@ -41,6 +41,20 @@ record Verdict(Kind kind, String message) {
             service));
   }
 
+  static Verdict missingMarker(String service, String own, String host) {
+    return new Verdict(
+        Kind.MISMATCH,
+        String.format(
+            Locale.ROOT,
+            "This node's state database %s is not the database in which node %s stored %s until it"
+                + " stopped. This node takes no keys. Set actormesh.state.url (MESH_STATE_URL) to"
+                + " that database, and restart this node. To use a restored or new database, stop"
+                + " all nodes that store state before you start any of them.",
+            own,
+            host,
+            service));
+  }
+
   static Verdict separateH2(String service, String own, String host, String other) {
     return new Verdict(
         Kind.VERIFIED,

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.durable.store;
 
+import static io.actormesh.runtime.durable.store.StoreVerification.marker;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,10 +43,11 @@ class StoreVerificationTest {
     Database database;
     boolean connected = true;
     boolean responds = true;
+    boolean ready;
     boolean attempting;
 
     Node(String name, Database database, List<String> services) {
-      this.id = new NodeId(name, 1);
+      this.id = new NodeId(name, name.hashCode());
       this.database = database;
       this.services = services;
       var self = new StoreVerification.Self(id, services, database.location(), true);
@@ -67,13 +69,18 @@ class StoreVerificationTest {
       if (!connected) {
         throw new StoreUnavailableException("Connection refused", new IllegalStateException());
       }
-      return Optional.ofNullable(database.markers().get(id.address()));
+      return Optional.ofNullable(database.markers().get(marker(id)));
+    }
+
+    @Override
+    public boolean contains(String node) {
+      return database.markers().containsKey(node);
     }
 
     @Override
     public void create() {
       interleave.run();
-      write(id.address(), "own");
+      write(marker(id), "own");
     }
 
     @Override
@@ -93,6 +100,11 @@ class StoreVerificationTest {
           .filter(node -> node != this && node.services.contains(service))
           .map(node -> node.id)
           .toList();
+    }
+
+    @Override
+    public boolean isReady(NodeId node) {
+      return requireNonNull(nodes.get(node)).ready;
     }
 
     @Override
@@ -118,7 +130,7 @@ class StoreVerificationTest {
       Node node = requireNonNull(nodes.get(host));
       boolean writes = node.connected && node.read().isPresent();
       if (writes) {
-        node.write(id.address(), token);
+        node.write(marker(id), token);
       }
       return Optional.of(new Reply(Status.VERIFIED, node.database.location(), writes));
     }
@@ -221,6 +233,65 @@ class StoreVerificationTest {
   }
 
   @Test
+  void newNodeReportsItsOwnConnectionIfTheSharedDatabaseIsDown() {
+    Node host = verified("m", production);
+    Node joining = join("a", production);
+    host.connected = false;
+    joining.connected = false;
+
+    assertThat(joining.verify()).isEqualTo(new Verdict(Kind.UNAVAILABLE, "Connection refused"));
+  }
+
+  @Test
+  void nodeThatHasSeenACrashedHostRequiresItsMarker() {
+    Node host = verified("m", production);
+    host.ready = true;
+    host.responds = false;
+    Node wrong = join("a", staging);
+    Node right = join("b", production);
+    assertThat(wrong.verify().kind()).isEqualTo(Kind.UNDECIDED);
+    assertThat(right.verify().kind()).isEqualTo(Kind.UNDECIDED);
+
+    nodes.remove(host.id);
+
+    assertThat(wrong.verify()).isEqualTo(Verdict.missingMarker("cart", staging.location(), "m"));
+    assertThat(staging.markers()).isEmpty();
+    assertThat(right.verify()).isEqualTo(Verdict.VERIFIED);
+  }
+
+  @Test
+  void hostThatStopsDuringTheComparisonStillRejectsAnotherDatabase() {
+    Node host = verified("m", production);
+    Node wrong = join("a", staging);
+    assertThat(wrong.verification.attempt()).isEqualTo(Verdict.UNDECIDED);
+
+    nodes.remove(host.id);
+
+    assertThat(wrong.verify().kind()).isEqualTo(Kind.MISMATCH);
+  }
+
+  @Test
+  void hostThatCrashedBeforeItsVerificationNeedsNoMarker() {
+    Node crashed = join("m", production);
+    crashed.responds = false;
+    Node joining = join("a", production);
+    assertThat(joining.verify().kind()).isEqualTo(Kind.UNDECIDED);
+
+    nodes.remove(crashed.id);
+
+    assertThat(joining.verify()).isEqualTo(Verdict.VERIFIED);
+  }
+
+  @Test
+  void restoredDatabaseIsAcceptedAfterAllHostsHaveStopped() {
+    verified("m", production).ready = true;
+    nodes.clear();
+
+    assertThat(join("a", staging).verify()).isEqualTo(Verdict.VERIFIED);
+    assertThat(join("b", staging).verify()).isEqualTo(Verdict.VERIFIED);
+  }
+
+  @Test
   void anotherHostVouchesIfTheOldestCannotWrite() {
     Node oldest = verified("a", production);
     var unused = verified("b", production);
@@ -254,7 +325,7 @@ class StoreVerificationTest {
   void markerThatAFailoverLostIsWrittenAgainByAnotherHost() {
     var unused = verified("a", production);
     Node latest = verified("b", production);
-    production.markers().remove("b");
+    production.markers().remove(marker(latest.id));
 
     assertThat(latest.verify()).isEqualTo(Verdict.VERIFIED);
   }
