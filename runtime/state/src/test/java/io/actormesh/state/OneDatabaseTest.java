@@ -224,7 +224,7 @@ class OneDatabaseTest {
   }
 
   @Test
-  void nodesThatStartDuringAnOutageWaitAndTheOneWithAWrongDatabaseFailsToStart() throws Exception {
+  void duringAnOutageOnlyTheFirstHostStartsAndAWrongSecondOneFailsAfterward() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
     PostgresDatabase other = own(PostgresDatabase.create());
     String user = production.name() + "_late";
@@ -235,7 +235,7 @@ class OneDatabaseTest {
     Node wrong = start("wrong", other.url(), settings + "r", "127.0.0.1:" + port, diaryHost());
     wrong.awaitAdmin("/health/ready", 503, "Failed to access the state database");
     assertThat(wrong.started()).isNotDone();
-    assertThat(right.started()).isNotDone();
+    assertThat(right.running()).isNotNull();
 
     production.execute("create user " + user + " superuser");
     right.appendToAll(1);
@@ -263,22 +263,6 @@ class OneDatabaseTest {
 
     onEmpty.awaitAdmin("/health/ready", 503, "in which node host stored diary");
     assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
-  }
-
-  @Test
-  void newNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
-    PostgresDatabase database = own(PostgresDatabase.create());
-    database.execute(Schema.all(Database.POSTGRESQL));
-    String readOnly = "alter database " + database.name() + " set default_transaction_read_only = ";
-    database.execute(readOnly + "on");
-
-    Node node = start("only", database.url() + "?targetServerType=any", "");
-
-    node.awaitAdmin("/health/ready", 503, "read-only");
-    assertThat(node.started()).isNotDone();
-
-    own(PostgresDatabase.create()).execute(readOnly + "off");
-    node.appendToAll(1);
   }
 
   @Test

@@ -136,6 +136,21 @@ class PostgresOperationsTest {
   }
 
   @Test
+  void aNewNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
+    String url = create("readonly");
+    Sql.execute(url, Schema.all(Database.POSTGRESQL));
+    server.execute("alter database readonly set default_transaction_read_only = on");
+    String settings = PostgresServer.settings(url + "?targetServerType=any");
+
+    try (Diaries diaries = new Diaries(1, settings)) {
+      HttpResponse<String> readiness = diaries.admin("GET", "/health/ready");
+
+      assertThat(readiness.statusCode()).isEqualTo(503);
+      assertThat(readiness.body()).contains("read-only");
+    }
+  }
+
+  @Test
   void allTablesAreCreatedInTheSchemaOfTheConnection() throws Exception {
     String url = create("schemas");
     Sql.execute(url, "create schema sales");

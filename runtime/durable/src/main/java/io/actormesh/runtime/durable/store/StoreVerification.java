@@ -105,6 +105,10 @@ final class StoreVerification {
     recordHosts(services, peers::isReady);
     Map<NodeId, Reply> statuses = peers.statuses(hosts(services));
     recordHosts(services, host -> has(statuses, host, Status.VERIFIED));
+    // A host that has started alone during an outage is ready, but has no marker yet.
+    for (Map<NodeId, String> hosts : seenHosts.values()) {
+      hosts.keySet().removeIf(host -> has(statuses, host, Status.UNVERIFIED));
+    }
     Verdict compared = compare(services, statuses);
     if (compared.kind() != Kind.VERIFIED) {
       withdrawClaim();

@@ -49,6 +49,7 @@ public final class StoreVerifier implements AutoCloseable {
 
   private volatile Verdict verdict = Verdict.UNDECIDED;
   private volatile boolean waitedForOutage;
+  private volatile boolean startedAlone;
   private volatile boolean replicating;
   private volatile boolean closed;
 
@@ -92,7 +93,8 @@ public final class StoreVerifier implements AutoCloseable {
 
   /**
    * Returns a stage that completes when the database is verified, or is verified again if it has
-   * been replaced. The stage fails if the node must stop.
+   * been replaced. For the only host of its services, an unavailable database completes it too. The
+   * stage fails if the node must stop.
    */
   public CompletionStage<Done> whenVerified() {
     return verified;
@@ -107,7 +109,7 @@ public final class StoreVerifier implements AutoCloseable {
     if (closed || node.leaving().getAsBoolean()) {
       return;
     }
-    boolean initial = verification.status() != Status.VERIFIED;
+    boolean initial = verification.status() != Status.VERIFIED && !startedAlone;
     if (verdict.kind() != Kind.MISMATCH) {
       try {
         report(verification.attempt());
@@ -129,6 +131,14 @@ public final class StoreVerifier implements AutoCloseable {
     if (verdict.kind() == Kind.UNAVAILABLE) {
       waitedForOutage = true;
     }
+    // The only host can harm no other, so an outage need not delay its stateless services.
+    if (initial
+        && verdict.kind() == Kind.UNAVAILABLE
+        && services.stream().allMatch(service -> peers.hosts(service).isEmpty())) {
+      startedAlone = true;
+      initial = false;
+      verified.complete(Done.getInstance());
+    }
     if (mustStop(initial)) {
       reject(verdict.message());
       return;
@@ -146,7 +156,7 @@ public final class StoreVerifier implements AutoCloseable {
    * otherwise look like the outage continuing. Any other node stays, so that its readiness probe
    * shows the problem.
    *
-   * @param initial whether the node has never been verified, and so has started no service
+   * @param initial whether the node has started no service
    */
   private boolean mustStop(boolean initial) {
     return switch (verdict.kind()) {
@@ -159,9 +169,11 @@ public final class StoreVerifier implements AutoCloseable {
   }
 
   private void reject(String problem) {
-    verified.completeExceptionally(
+    StartRejectedException rejection =
         new StartRejectedException(
-            "This node cannot use the state database of its mesh.", List.of(problem), null));
+            "This node cannot use the state database of its mesh.", List.of(problem), null);
+    verified.completeExceptionally(rejection);
+    verified = CompletableFuture.failedFuture(rejection);
     rejected.complete(problem);
   }
 
