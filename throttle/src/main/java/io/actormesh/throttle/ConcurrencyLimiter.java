@@ -32,6 +32,9 @@ public final class ConcurrencyLimiter implements Limiter {
    */
   private long lastLatencyNanos = INITIAL_RETRY_AFTER_NANOS;
 
+  /** Whether a stream waits for a permit. */
+  private volatile boolean reportReleases;
+
   /**
    * Creates a limiter with no requests in flight.
    *
@@ -110,6 +113,19 @@ public final class ConcurrencyLimiter implements Limiter {
       lastLatencyNanos = nowNanos - startedNanos;
       limit.ended(work, outcome, nowNanos - startedNanos, previousInFlight, nowNanos);
     }
+    if (reportReleases) {
+      PermitQueues.onRelease(this, 0);
+    }
+  }
+
+  /** Sets whether each release wakes a waiting stream. */
+  void reportReleases(boolean report) {
+    reportReleases = report;
+  }
+
+  /** Returns whether the limit is independent of the time and of the requests' latencies. */
+  boolean isFixed() {
+    return limit instanceof FixedLimit;
   }
 
   @Override

@@ -6,7 +6,8 @@ package io.actormesh.throttle;
  * thread-safe, and their methods neither block nor allocate.
  *
  * <p>The caller passes the current time, in nanoseconds of a monotonic clock, so that a limiter can
- * be tested in virtual time.
+ * be tested in virtual time. After a rejection for {@link Decision.Reason#RATE}, a waiting stream
+ * stage passes the time at which it should have been woken, which is at most 1 second in the past.
  */
 public interface Limiter {
 

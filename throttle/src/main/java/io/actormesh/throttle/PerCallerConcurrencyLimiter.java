@@ -34,6 +34,9 @@ public final class PerCallerConcurrencyLimiter implements PerCallerLimiter {
    */
   private long lastLatencyNanos = INITIAL_RETRY_AFTER_NANOS;
 
+  /** Whether a stream has ever waited for a permit. */
+  private volatile boolean reportReleases;
+
   /**
    * Creates a limiter with no requests in flight.
    *
@@ -73,6 +76,14 @@ public final class PerCallerConcurrencyLimiter implements PerCallerLimiter {
     if (outcome != Outcome.UNUSED) {
       lastLatencyNanos = nowNanos - startedNanos;
     }
+    if (reportReleases) {
+      PermitQueues.onRelease(this, caller);
+    }
+  }
+
+  /** Makes each later release wake a waiting stream of the same caller. */
+  void reportReleases() {
+    reportReleases = true;
   }
 
   private void add(int caller, int delta) {

@@ -81,6 +81,13 @@ public final class PerCallerRateLimiter implements PerCallerLimiter {
     return current.permitsIn(current.nanosOf(current.burst()) - debt);
   }
 
+  /** Returns the earliest time at which the request can be admitted, which may be in the past. */
+  long dueNanos(Work work, long nowNanos) {
+    Rate current = currentRate(nowNanos);
+    long tat = startNanos + earliestTat(SketchSlots.of(work.flow()));
+    return tat + Gcra.waitNanos(0, current.nanosOf(work.cost()), current.nanosOf(current.burst()));
+  }
+
   /** Returns the current rate. */
   public Rate rate() {
     return rate.get();

@@ -11,6 +11,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RateLimiter implements Limiter {
 
+  /** A rate with the durations that most decisions need, which saves two divisions. */
+  private record AppliedRate(Rate rate, long permitNanos, long burstNanos) {
+
+    long nanosOf(long cost) {
+      return cost == 1 ? permitNanos : rate.nanosOf(cost);
+    }
+  }
+
   private final Supplier<Rate> rate;
   private final RefusalCache refusals;
 
@@ -18,7 +26,10 @@ public final class RateLimiter implements Limiter {
   private final AtomicLong tatNanos;
 
   /** The rate with which {@link #tatNanos} was computed, or null before the first request. */
-  private volatile @Nullable Rate appliedRate;
+  private volatile @Nullable AppliedRate appliedRate;
+
+  /** The permits that the first waiting stream needs, which other requests must not take. */
+  private volatile long reservedCost;
 
   /** Creates a limiter with a constant rate and its full burst available. */
   public RateLimiter(String name, Rate rate, long nowNanos) {
@@ -39,15 +50,20 @@ public final class RateLimiter implements Limiter {
 
   @Override
   public Decision tryAcquire(Work work, long nowNanos) {
-    Rate current = currentRate(nowNanos);
-    long burst = current.nanosOf(current.burst());
-    long costNanos = current.nanosOf(work.cost());
+    return tryAcquire(work.cost(), reservedCost, nowNanos);
+  }
+
+  /** Tries to acquire {@code cost} permits while leaving {@code reserved} permits available. */
+  Decision tryAcquire(long cost, long reserved, long nowNanos) {
+    AppliedRate current = currentRate(nowNanos);
+    long costNanos = current.nanosOf(cost);
+    long reservedNanos = reserved == 0 ? 0 : current.nanosOf(reserved);
     while (true) {
       long tat = tatNanos.get();
       long debt = Gcra.debt(tat, nowNanos);
-      long waitNanos = Gcra.waitNanos(debt, costNanos, burst);
+      long waitNanos = Gcra.waitNanos(debt + reservedNanos, costNanos, current.burstNanos);
       if (waitNanos > 0) {
-        return refusals.of(current.permits(), waitNanos);
+        return refusals.of(current.rate.permits(), waitNanos);
       }
       if (tatNanos.compareAndSet(tat, nowNanos + debt + costNanos)) {
         return Decision.ADMITTED;
@@ -55,28 +71,49 @@ public final class RateLimiter implements Limiter {
     }
   }
 
+  /** Treats permits that were acquired with an outdated time as if they had been acquired now. */
+  void postdate(long cost, long nowNanos) {
+    var unused =
+        tatNanos.accumulateAndGet(nowNanos + currentRate(nowNanos).nanosOf(cost), Math::max);
+  }
+
+  long burst() {
+    return rate.get().burst();
+  }
+
+  /** Reserves permits for a waiting stream, replacing the previous reservation. */
+  void reserve(long cost) {
+    reservedCost = cost;
+  }
+
+  /** Returns the earliest time at which the permits are available, which may be in the past. */
+  long dueNanos(long cost, long nowNanos) {
+    AppliedRate current = currentRate(nowNanos);
+    return tatNanos.get() + Gcra.waitNanos(0, current.nanosOf(cost), current.burstNanos);
+  }
+
   // Rates are compared by identity because the supplier returns a new instance only on
   // reconfiguration.
   @SuppressWarnings("ReferenceEquality")
-  private Rate currentRate(long nowNanos) {
+  private AppliedRate currentRate(long nowNanos) {
     Rate current = rate.get();
-    if (current != appliedRate) {
-      applyRate(current, nowNanos);
-    }
-    return current;
+    AppliedRate applied = appliedRate;
+    return applied != null && applied.rate == current ? applied : applyRate(current, nowNanos);
   }
 
-  private synchronized void applyRate(Rate next, long nowNanos) {
-    Rate previous = appliedRate;
-    appliedRate = next;
-    if (previous != null && !next.equals(previous)) {
+  private synchronized AppliedRate applyRate(Rate next, long nowNanos) {
+    AppliedRate previous = appliedRate;
+    AppliedRate applied = new AppliedRate(next, next.nanosOf(1), next.nanosOf(next.burst()));
+    appliedRate = applied;
+    if (previous != null && !next.equals(previous.rate)) {
       var unused =
           tatNanos.updateAndGet(
               tat ->
                   tat <= nowNanos
                       ? tat
-                      : nowNanos + Gcra.rescaleDebt(tat - nowNanos, previous, next));
+                      : nowNanos + Gcra.rescaleDebt(tat - nowNanos, previous.rate, next));
     }
+    return applied;
   }
 
   /**
@@ -91,6 +128,9 @@ public final class RateLimiter implements Limiter {
   public void release(Work work, Outcome outcome, long startedNanos, long nowNanos) {
     if (outcome == Outcome.UNUSED) {
       tatNanos.addAndGet(-rate.get().nanosOf(work.cost()));
+      if (reservedCost != 0) {
+        PermitQueues.onRelease(this, 0);
+      }
     }
   }
 
