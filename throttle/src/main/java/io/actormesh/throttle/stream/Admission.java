@@ -23,7 +23,9 @@ import org.apache.pekko.stream.stage.GraphStageLogic;
  *     .join(service)
  * }</pre>
  *
- * <p>The stage backpressures the source when 1,024 responses are pending.
+ * <p>A permit is released when the flow has responded, even if the consumer has not requested the
+ * response yet. The stage backpressures the source until then, and when 1,024 responses are
+ * pending.
  */
 public final class Admission<I, O> extends GraphStage<BidiShape<I, I, O, O>> {
 

@@ -1,37 +1,53 @@
 package io.actormesh.throttle.stream;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.Limiter;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
 import java.util.ArrayDeque;
 import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.SubscriptionWithCancelException.NonFailureCancellation;
 import org.apache.pekko.stream.stage.AbstractInHandler;
 import org.apache.pekko.stream.stage.AbstractOutHandler;
-import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.jspecify.annotations.Nullable;
 
 /** The stage logic of {@link Admission}, which emits responses in the order of their requests. */
-final class AdmissionStageLogic<I, O> extends GraphStageLogic {
+final class AdmissionStageLogic<I, O> extends WaitingStageLogic {
 
   private static final int MAX_PENDING = 1024;
 
-  /**
-   * A request whose response has not been emitted yet.
-   *
-   * @param refusal the response if the request was rejected, or null if it was admitted
-   * @param startedNanos the time at which the request was admitted
-   */
-  private record Pending<O>(@Nullable O refusal, long startedNanos) {}
+  /** A request whose response has not been emitted yet. */
+  private static final class Pending<O> {
+    final long startedNanos;
+    boolean admitted;
+
+    /** The response, or null until the wrapped flow has responded. */
+    @Nullable O response;
+
+    Pending(long startedNanos) {
+      this.startedNanos = startedNanos;
+    }
+  }
 
   private final Admission<I, O> stage;
-  private final Limiter limiter;
   private final ArrayDeque<Pending<O>> pending = new ArrayDeque<>();
 
+  /** The pending requests that hold a permit. */
+  private final ArrayDeque<Pending<O>> inFlight = new ArrayDeque<>();
+
+  /** The number of the wrapped flow's responses that wait for demand. */
+  private int bufferedResponses;
+
+  /** The failure of the wrapped flow, which is emitted after the responses that preceded it. */
+  private @Nullable Throwable responseFailure;
+
+  /** Whether the requests ended with a failure, which the wrapped flow will report. */
+  private boolean requestsFailed;
+
   AdmissionStageLogic(Admission<I, O> stage) {
-    super(stage.shape());
+    super(stage.shape(), stage.limiter, stage.clock);
     this.stage = stage;
-    this.limiter = stage.limiter;
     setHandler(
         stage.requests,
         new AbstractInHandler() {
@@ -51,6 +67,7 @@ final class AdmissionStageLogic<I, O> extends GraphStageLogic {
           public void onUpstreamFailure(Throwable failure) {
             // The failure is passed to the wrapped flow, which propagates it back to this stage's
             // response inlet.
+            requestsFailed = true;
             fail(stage.admitted, failure);
           }
         });
@@ -65,6 +82,7 @@ final class AdmissionStageLogic<I, O> extends GraphStageLogic {
           @Override
           public void onDownstreamFinish(Throwable cause) {
             // The wrapped flow accepts no more requests but may still emit pending responses.
+            requestsFailed |= !(cause instanceof NonFailureCancellation);
             cancel(stage.requests, cause);
           }
         });
@@ -73,11 +91,20 @@ final class AdmissionStageLogic<I, O> extends GraphStageLogic {
         new AbstractInHandler() {
           @Override
           public void onPush() {
+            onResponse(grab(stage.responses));
             advance();
           }
 
           @Override
           public void onUpstreamFinish() {
+            releaseUnanswered();
+            advance();
+          }
+
+          @Override
+          public void onUpstreamFailure(Throwable failure) {
+            responseFailure = failure;
+            releaseUnanswered();
             advance();
           }
         });
@@ -92,47 +119,73 @@ final class AdmissionStageLogic<I, O> extends GraphStageLogic {
   }
 
   private void decide(I request) {
-    long now = stage.clock.getAsLong();
-    if (limiter.tryAcquire(Work.ONE, now) instanceof Refused refused) {
-      pending.add(new Pending<>(stage.refusal.apply(request, refused), now));
+    if (isClosed(stage.responses)) {
+      // The request was pulled before the wrapped flow ended, and cannot get a response.
+      return;
+    }
+    Pending<O> entry = new Pending<>(stage.clock.getAsLong());
+    pending.add(entry);
+    if (stage.limiter.tryAcquire(Work.ONE, entry.startedNanos) instanceof Refused refused) {
+      entry.response =
+          requireNonNull(
+              stage.refusal.apply(request, refused), "The refusal function returned null");
     } else {
-      pending.add(new Pending<>(null, now));
+      entry.admitted = true;
+      inFlight.add(entry);
       push(stage.admitted, request);
     }
   }
 
+  private void onResponse(O response) {
+    Pending<O> entry = inFlight.poll();
+    if (entry == null) {
+      throw new IllegalStateException(
+          "The wrapped flow emitted a response without a pending request");
+    }
+    entry.response = response;
+    bufferedResponses++;
+    waiter().release(Outcome.SUCCESS, entry.startedNanos, stage.clock.getAsLong());
+  }
+
   /**
-   * Emits the next response if possible. Then completes the stage if no more responses can arrive,
-   * or pulls another request if there is capacity.
+   * Emits the next response if possible. Then stops the stage if no more responses can be emitted,
+   * or pulls the inlets. Responses to requests in flight are pulled without demand, so that a slow
+   * consumer holds no permits. No request is pulled until the consumer has taken them.
    */
   private void advance() {
-    if (isAvailable(stage.answers)) {
-      emitNextResponse();
+    O next = nextResponse();
+    if (next != null && isAvailable(stage.answers)) {
+      if (pending.remove().admitted) {
+        bufferedResponses--;
+      }
+      push(stage.answers, next);
     }
-    Pending<O> first = pending.peek();
-    boolean refused = first != null && first.refusal != null;
-    boolean responsesFinished = isClosed(stage.responses) && !isAvailable(stage.responses);
-    if (!refused && (responsesFinished || (first == null && isClosed(stage.requests)))) {
-      completeStage();
-    } else if (isAvailable(stage.admitted) && pending.size() < MAX_PENDING) {
-      pullIfPossible(stage.requests);
+    if (isClosed(stage.responses)) {
+      if (nextResponse() == null) {
+        stop();
+      }
+    } else if (pending.isEmpty() && isClosed(stage.requests) && !requestsFailed) {
+      stop();
+    } else {
+      if (isAvailable(stage.answers) || !inFlight.isEmpty()) {
+        pullIfPossible(stage.responses);
+      }
+      if (isAvailable(stage.admitted) && bufferedResponses == 0 && pending.size() < MAX_PENDING) {
+        pullIfPossible(stage.requests);
+      }
     }
   }
 
-  private void emitNextResponse() {
+  private @Nullable O nextResponse() {
     Pending<O> first = pending.peek();
-    if (first != null && first.refusal != null) {
-      pending.remove();
-      push(stage.answers, first.refusal);
-    } else if (!isAvailable(stage.responses)) {
-      pullIfPossible(stage.responses);
-    } else if (first == null) {
-      throw new IllegalStateException(
-          "The wrapped flow emitted a response without a pending request");
+    return first == null ? null : first.response;
+  }
+
+  private void stop() {
+    if (responseFailure == null) {
+      completeStage();
     } else {
-      pending.remove();
-      limiter.release(Work.ONE, Outcome.SUCCESS, first.startedNanos, stage.clock.getAsLong());
-      push(stage.answers, grab(stage.responses));
+      failStage(responseFailure);
     }
   }
 
@@ -142,14 +195,18 @@ final class AdmissionStageLogic<I, O> extends GraphStageLogic {
     }
   }
 
-  /** Releases all admitted requests that have no response, regardless of why the stream stopped. */
+  private void releaseUnanswered() {
+    while (!inFlight.isEmpty()) {
+      waiter().release(Outcome.IGNORED, inFlight.remove().startedNanos, stage.clock.getAsLong());
+    }
+  }
+
   @Override
   public void postStop() {
-    long now = stage.clock.getAsLong();
-    for (Pending<O> request : pending) {
-      if (request.refusal == null) {
-        limiter.release(Work.ONE, Outcome.IGNORED, request.startedNanos, now);
-      }
+    try {
+      releaseUnanswered();
+    } finally {
+      super.postStop();
     }
   }
 }

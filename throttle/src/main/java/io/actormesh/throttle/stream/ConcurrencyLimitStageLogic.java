@@ -2,62 +2,95 @@ package io.actormesh.throttle.stream;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.throttle.Decision.Refused;
-import io.actormesh.throttle.Limiter;
 import io.actormesh.throttle.Limiter.Outcome;
-import io.actormesh.throttle.Work;
+import io.actormesh.throttle.PermitWaiter;
+import io.actormesh.throttle.Shadow;
 import java.util.ArrayDeque;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import org.apache.pekko.stream.stage.AbstractInOutHandler;
+import org.apache.pekko.stream.ActorAttributes.SupervisionStrategy;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.Supervision;
 import org.apache.pekko.stream.stage.AsyncCallback;
-import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.stream.stage.InHandler;
+import org.apache.pekko.stream.stage.OutHandler;
 import org.jspecify.annotations.Nullable;
+import scala.util.control.NonFatal;
 
 /** The stage logic of {@link ConcurrencyLimit}. */
-final class ConcurrencyLimitStageLogic<T, R> extends TimerGraphStageLogic {
+final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
+    implements InHandler, OutHandler {
 
-  /** A slot in the output order that receives the result for one element. */
+  /** The number of elements by which a stream may exceed a limit in shadow mode. */
+  private static final int SHADOW_HEADROOM = 1024;
+
+  /** A position in the output order. A slot that is done without a result is skipped. */
   private static final class Slot<R> {
+    boolean done;
     @Nullable R result;
   }
 
   private record Completion<R>(Slot<R> slot, @Nullable R result, @Nullable Throwable failure) {}
 
   private final ConcurrencyLimit<T, R> stage;
-  private final Limiter limiter;
-  private final ArrayDeque<Slot<R>> slots = new ArrayDeque<>();
+  private final SupervisionStrategy supervision;
+  private final int headroom;
   private final AsyncCallback<Completion<R>> completionCallback =
       createAsyncCallback(this::onCompletion);
 
-  /** The element that the limiter has not admitted yet. */
-  private @Nullable T held;
+  /** The elements that wait for a permit. */
+  private final ArrayDeque<T> waiting = new ArrayDeque<>();
 
-  ConcurrencyLimitStageLogic(ConcurrencyLimit<T, R> stage) {
-    super(stage.shape());
+  /** The output. An ordered stage adds a slot at the start, and an unordered one on completion. */
+  private final ArrayDeque<Slot<R>> slots = new ArrayDeque<>();
+
+  private int running;
+
+  ConcurrencyLimitStageLogic(ConcurrencyLimit<T, R> stage, Attributes attributes) {
+    super(stage.shape(), stage.limiter, stage.clock);
     this.stage = stage;
-    this.limiter = stage.limiter;
-    setHandlers(
-        stage.in,
-        stage.out,
-        new AbstractInOutHandler() {
-          @Override
-          public void onPush() {
-            start(grab(stage.in));
-            advance();
-          }
+    this.supervision = attributes.getMandatoryAttribute(SupervisionStrategy.class);
+    this.headroom = stage.limiter instanceof Shadow ? SHADOW_HEADROOM : 0;
+    setHandlers(stage.in, stage.out, this);
+  }
 
-          @Override
-          public void onPull() {
-            advance();
-          }
+  @Override
+  public void onPush() {
+    T element = grab(stage.in);
+    if (acquireOrWait()) {
+      start(element);
+    } else {
+      waiting.add(element);
+    }
+    advance();
+  }
 
-          @Override
-          public void onUpstreamFinish() {
-            advance();
-          }
-        });
+  @Override
+  public void onPull() {
+    advance();
+  }
+
+  @Override
+  public void onUpstreamFinish() {
+    advance();
+  }
+
+  @Override
+  void onPermit() {
+    start(waiting.remove());
+  }
+
+  @Override
+  void afterWakeUp() {
+    advance();
+  }
+
+  @Override
+  boolean isStopping() {
+    return isClosed(stage.out);
   }
 
   /**
@@ -65,53 +98,122 @@ final class ConcurrencyLimitStageLogic<T, R> extends TimerGraphStageLogic {
    * completes the stage if all elements have been processed.
    */
   private void advance() {
-    Slot<R> first = slots.peek();
-    if (first != null && first.result != null && isAvailable(stage.out)) {
-      slots.remove();
-      push(stage.out, first.result);
-    }
-    if (isClosed(stage.in)) {
-      if (slots.isEmpty() && held == null) {
-        completeStage();
-      }
-    } else if (held == null && slots.size() < limiter.limit() && !hasBeenPulled(stage.in)) {
-      pull(stage.in);
-    }
-  }
-
-  private void start(T element) {
-    long now = stage.clock.getAsLong();
-    if (limiter.tryAcquire(Work.ONE, now) instanceof Refused refused) {
-      held = element;
-      // The stage retries on a timer, because it is not notified when another user of the limiter
-      // releases a permit.
-      scheduleOnce(this, refused.retryAfter());
+    if (isStopping()) {
       return;
     }
-    held = null;
-    Slot<R> slot = new Slot<>();
-    slots.add(slot);
-    run(element, now)
-        .whenComplete((result, failure) -> releaseAndNotify(slot, now, result, failure));
-  }
-
-  private CompletionStage<R> run(T element, long startedNanos) {
-    try {
-      return requireNonNull(stage.work.apply(element), "The work function returned null");
-    } catch (RuntimeException | Error thrown) {
-      limiter.release(Work.ONE, Outcome.IGNORED, startedNanos, startedNanos);
-      throw thrown;
+    while (!slots.isEmpty() && slots.element().done && isAvailable(stage.out)) {
+      R result = slots.remove().result;
+      if (result != null) {
+        push(stage.out, result);
+      }
+    }
+    int size = waiting.size() + slots.size() + (stage.ordered ? 0 : running);
+    if (isClosed(stage.in)) {
+      if (size == 0) {
+        completeStage();
+      }
+    } else if (!hasBeenPulled(stage.in)) {
+      if (size == 0 || hasCapacity(size)) {
+        pull(stage.in);
+      } else if (running > 0) {
+        // A limit cannot report that it has been raised.
+        wakeUpWithin(PermitWaiter.RECHECK_NANOS);
+      }
     }
   }
 
   /**
-   * Releases the permit and passes the result to the stage. May run on any thread, even after the
-   * stream has stopped.
+   * Returns whether another element may be pulled. Several elements may wait, so that the stream
+   * gets its share of permits that are released together. They may claim only half of the limit,
+   * because their permits remain unused while the stream's thread is busy.
    */
-  private void releaseAndNotify(
-      Slot<R> slot, long startedNanos, @Nullable R result, @Nullable Throwable failure) {
-    limiter.release(Work.ONE, outcome(failure), startedNanos, stage.clock.getAsLong());
-    completionCallback.invoke(new Completion<>(slot, result, failure));
+  private boolean hasCapacity(int size) {
+    long limit = stage.limiter.limit();
+    return size - headroom < limit && waiting.size() < Math.max(1, limit / 2);
+  }
+
+  private void start(T element) {
+    CompletionStage<R> operation;
+    try {
+      operation = requireNonNull(stage.work.apply(element), "The work function returned null");
+    } catch (Throwable thrown) {
+      waiter().releaseUnmeasured();
+      if (!NonFatal.apply(thrown)) {
+        throw thrown;
+      }
+      supervise(thrown);
+      return;
+    }
+    // Subclasses are excluded, because a minimal stage does not support isDone().
+    if (operation instanceof CompletableFuture<R> future
+        && future.getClass() == CompletableFuture.class
+        && future.isDone()) {
+      onImmediateCompletion(future);
+    } else {
+      await(operation);
+    }
+  }
+
+  private void onImmediateCompletion(CompletableFuture<R> future) {
+    R result;
+    try {
+      result = future.getNow(null);
+    } catch (CompletionException | CancellationException failure) {
+      waiter().releaseCompleted(outcome(failure));
+      supervise(cause(failure));
+      addResult(null);
+      return;
+    }
+    waiter().releaseCompleted(Outcome.SUCCESS);
+    addResult(result);
+  }
+
+  private void addResult(@Nullable R result) {
+    if (result != null && slots.isEmpty() && isAvailable(stage.out)) {
+      push(stage.out, result);
+    } else if (result != null || stage.ordered) {
+      Slot<R> slot = new Slot<>();
+      slot.done = true;
+      slot.result = result;
+      slots.add(slot);
+    }
+  }
+
+  private void await(CompletionStage<R> operation) {
+    Slot<R> slot = new Slot<>();
+    if (stage.ordered) {
+      slots.add(slot);
+    }
+    running++;
+    PermitWaiter permits = waiter();
+    long startedNanos = permits.startedNanos();
+    // The callback may run on any thread, even after the stream has stopped.
+    operation.whenComplete(
+        (result, failure) -> {
+          try {
+            permits.release(outcome(failure), startedNanos, stage.clock.getAsLong());
+          } finally {
+            completionCallback.invoke(new Completion<>(slot, result, failure));
+          }
+        });
+  }
+
+  private void onCompletion(Completion<R> completion) {
+    running--;
+    completion.slot.done = true;
+    completion.slot.result = completion.result;
+    if (completion.failure != null) {
+      supervise(cause(completion.failure));
+    } else if (!stage.ordered && completion.result != null) {
+      slots.add(completion.slot);
+    }
+    advance();
+  }
+
+  private void supervise(Throwable failure) {
+    if (Supervision.stop().equals(supervision.decider().apply(failure))) {
+      failStage(failure);
+    }
   }
 
   private static Outcome outcome(@Nullable Throwable failure) {
@@ -124,32 +226,5 @@ final class ConcurrencyLimitStageLogic<T, R> extends TimerGraphStageLogic {
   private static Throwable cause(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
     return cause == null ? failure : cause;
-  }
-
-  private void onCompletion(Completion<R> completion) {
-    if (completion.failure != null) {
-      failStage(cause(completion.failure));
-    } else if (completion.result == null) {
-      failStage(
-          new NullPointerException("The stage returned by the work function completed with null"));
-    } else {
-      completion.slot.result = completion.result;
-      retry();
-      advance();
-    }
-  }
-
-  private void retry() {
-    T waiting = held;
-    if (waiting != null) {
-      cancelTimer(this);
-      start(waiting);
-    }
-  }
-
-  @Override
-  public void onTimer(Object timer) {
-    retry();
-    advance();
   }
 }

@@ -1,8 +1,8 @@
 package io.actormesh.throttle.stream;
 
-import io.actormesh.throttle.Decision.Refused;
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.throttle.Limiter;
-import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -12,19 +12,23 @@ import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
 import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
-import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.stream.stage.InHandler;
+import org.apache.pekko.stream.stage.OutHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream stage that throttles elements to the rate of a limiter and backpressures the source. The
- * limiter may be shared with other streams and other code.
+ * A variant of Pekko's {@code throttle} whose rate is controlled by a limiter, which other streams
+ * and other code may share. The stage backpressures the source and never drops an element.
  *
- * <p>A rejected element is retried after the limiter's retry-after hint, with the precision of
- * Pekko's scheduler (10 ms by default). The stream therefore reaches the configured rate only if
- * the burst size is at least the number of permits for 20 ms.
+ * <p>Streams that wait for the same limiter take turns, and notice a changed limit within 100 ms.
+ * Pekko's scheduler has a resolution of 10 ms by default, so the elements that became due since its
+ * last tick are emitted together, even if they exceed the burst. A stream that is idle or
+ * backpressured saves up at most the burst.
+ *
+ * <p>As with {@code throttle}, a negative cost or an exception from the cost function fails the
+ * stream, regardless of the supervision strategy.
  */
 public final class RateLimit<T> extends GraphStage<FlowShape<T, T>> {
 
@@ -84,36 +88,19 @@ public final class RateLimit<T> extends GraphStage<FlowShape<T, T>> {
    * The stage logic, which holds at most one element. It implements {@link Work} so that acquiring
    * a permit does not allocate.
    */
-  private final class Logic extends TimerGraphStageLogic implements Work {
+  private final class Logic extends WaitingStageLogic implements Work, InHandler, OutHandler {
 
     private @Nullable T held;
     private long elementCost;
 
     Logic() {
-      super(shape);
-      setHandlers(
-          in,
-          out,
-          new AbstractInOutHandler() {
-            @Override
-            public void onPush() {
-              T element = grab(in);
-              elementCost = cost.applyAsLong(element);
-              tryEmit(element);
-            }
+      super(shape, limiter, clock);
+      setHandlers(in, out, this);
+    }
 
-            @Override
-            public void onPull() {
-              pull(in);
-            }
-
-            @Override
-            public void onUpstreamFinish() {
-              if (held == null) {
-                completeStage();
-              }
-            }
-          });
+    @Override
+    Work work() {
+      return this;
     }
 
     @Override
@@ -126,27 +113,44 @@ public final class RateLimit<T> extends GraphStage<FlowShape<T, T>> {
       return caller;
     }
 
-    private void tryEmit(T element) {
-      long now = clock.getAsLong();
-      if (limiter.tryAcquire(this, now) instanceof Refused refused) {
-        held = element;
-        scheduleOnce(this, refused.retryAfter());
-        return;
+    @Override
+    public void onPush() {
+      T element = grab(in);
+      elementCost = cost.applyAsLong(element);
+      if (elementCost < 0) {
+        throw new IllegalArgumentException("cost: " + elementCost + " (expected: >= 0)");
       }
-      held = null;
-      limiter.release(this, Outcome.IGNORED, now, now);
-      push(out, element);
-      if (isClosed(in)) {
+      if (acquireOrWait()) {
+        pass(element);
+      } else {
+        held = element;
+      }
+    }
+
+    @Override
+    public void onPull() {
+      pull(in);
+    }
+
+    @Override
+    public void onUpstreamFinish() {
+      if (held == null) {
         completeStage();
       }
     }
 
     @Override
-    public void onTimer(Object timer) {
-      T element = held;
-      if (element != null) {
-        tryEmit(element);
+    void onPermit() {
+      pass(requireNonNull(held));
+      held = null;
+      if (isClosed(in)) {
+        completeStage();
       }
+    }
+
+    private void pass(T element) {
+      waiter().releaseUnmeasured();
+      push(out, element);
     }
   }
 }

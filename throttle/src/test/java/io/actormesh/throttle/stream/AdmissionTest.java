@@ -7,11 +7,14 @@ import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.FixedLimit;
 import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.testkit.TestPublisher;
 import org.apache.pekko.stream.testkit.TestSubscriber;
 import org.apache.pekko.stream.testkit.javadsl.TestSink;
@@ -159,5 +162,50 @@ class AdmissionTest {
     output.request(1);
     responses.sendNext("A");
     assertThat(output.expectError()).hasMessageContaining("response without a pending request");
+  }
+
+  @Test
+  void pausedConsumerHoldsNoPermitsAndGetsResponsesBeforeFailure() {
+    admitted.request(10);
+    requests.sendNext("a").sendNext("b");
+    admitted.expectNext("a", "b");
+    responses.sendNext("A").sendNext("B");
+    await().until(() -> limiter.inFlight() == 0);
+    requests.sendNext("c");
+    admitted.expectNext("c");
+    responses.sendError(new IllegalStateException("service"));
+    await().until(() -> limiter.inFlight() == 0);
+    output.request(2);
+    output.expectNext("A", "B");
+    assertThat(output.expectError()).hasMessage("service");
+  }
+
+  @Test
+  void pausedConsumerBackpressuresSource() {
+    AtomicInteger pulled = new AtomicInteger();
+    Flow<Integer, Integer, NotUsed> service =
+        Flow.<Integer>create().mapAsync(2, CompletableFuture::completedFuture);
+    var consumer =
+        Source.range(1, 2000)
+            .map(request -> pulled.incrementAndGet())
+            .via(
+                Admission.<Integer, Integer>bidi(limiter, System::nanoTime, (r, refused) -> -r)
+                    .join(service))
+            .runWith(TestSink.create(STREAMS.system), STREAMS.system);
+    consumer.request(1).expectNext(1).expectNoMessage(Streams.NO_MESSAGE_TIMEOUT);
+    await().until(() -> limiter.inFlight() == 0);
+    assertThat(pulled.get()).isLessThan(10);
+  }
+
+  @Test
+  void sourceFailureWithoutPendingRequestsFailsStream() {
+    admitted.request(10);
+    output.request(1);
+    requests.sendNext("a").sendError(new IllegalStateException("client"));
+    admitted.expectNext("a").expectError();
+    responses.sendNext("A");
+    output.expectNext("A");
+    responses.sendError(new IllegalStateException("client"));
+    assertThat(output.expectError()).hasMessage("client");
   }
 }

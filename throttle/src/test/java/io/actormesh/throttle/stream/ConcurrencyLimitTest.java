@@ -8,6 +8,7 @@ import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.FixedLimit;
 import io.actormesh.throttle.Limit;
 import io.actormesh.throttle.Limiter.Outcome;
+import io.actormesh.throttle.Shadow;
 import io.actormesh.throttle.Work;
 import java.util.List;
 import java.util.Locale;
@@ -16,11 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.testkit.TestPublisher;
 import org.apache.pekko.stream.testkit.TestSubscriber;
+import org.apache.pekko.stream.testkit.javadsl.TestSink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -201,5 +206,80 @@ class ConcurrencyLimitTest {
     first.second().expectNext("A");
     finish("b");
     second.second().expectNext("B");
+  }
+
+  @Test
+  void laterStreamGetsHalfOfPermitsThatAreReleasedTogether() {
+    ConcurrencyLimiter shared = new ConcurrencyLimiter("shared", new FixedLimit(20));
+    AtomicInteger pulled = new AtomicInteger();
+    Flow<String, String, NotUsed> flow =
+        ConcurrencyLimit.flow(
+            shared,
+            System::nanoTime,
+            element -> futures.computeIfAbsent(element, e -> new CompletableFuture<>()));
+    Source.range(1, 100).map(i -> "a" + i).via(flow).runWith(Sink.ignore(), STREAMS.system);
+    await().until(() -> futures.size() == 20);
+    Source.range(1, 100)
+        .map(i -> "b" + pulled.incrementAndGet())
+        .via(flow)
+        .runWith(Sink.ignore(), STREAMS.system);
+    await().until(() -> pulled.get() == 10);
+    List.copyOf(futures.values()).forEach(future -> future.complete("done"));
+    await().until(() -> futures.size() == 40);
+    assertThat(futures.keySet()).filteredOn(e -> e.startsWith("b")).hasSizeGreaterThanOrEqualTo(9);
+  }
+
+  @Test
+  void raisedLimitAppliesWhileNoOperationCompletes() {
+    AtomicInteger limit = new AtomicInteger(1);
+    Source.range(1, 100)
+        .via(
+            ConcurrencyLimit.flow(
+                new ConcurrencyLimiter("changing", new FixedLimit(limit::get)),
+                System::nanoTime,
+                i -> futures.computeIfAbsent("e" + i, e -> new CompletableFuture<>())))
+        .runWith(Sink.ignore(), STREAMS.system);
+    await().until(() -> futures.size() == 1);
+    limit.set(5);
+    await().until(() -> futures.size() == 5);
+  }
+
+  @Test
+  void shadowCountsExcessAndOnlyBoundsMemory() {
+    Shadow shadow = new Shadow(limiter);
+    var output =
+        Source.range(1, 5000)
+            .via(
+                ConcurrencyLimit.flow(
+                    shadow,
+                    System::nanoTime,
+                    i -> futures.computeIfAbsent("e" + i, e -> new CompletableFuture<>())))
+            .runWith(TestSink.create(STREAMS.system), STREAMS.system);
+    output.request(1);
+    await().until(() -> futures.size() >= 1026);
+    output.expectNoMessage(Streams.NO_MESSAGE_TIMEOUT);
+    assertThat(futures).hasSize(1026);
+    assertThat(shadow.refused()).isEqualTo(1024);
+  }
+
+  @Test
+  void cancelsUpstreamWithFailureAsCause() {
+    var streams = run();
+    streams.second().request(1);
+    streams.first().sendNext("a");
+    IllegalStateException failure = new IllegalStateException("broken");
+    awaitStarted("a").completeExceptionally(failure);
+    streams.first().expectCancellationWithCause(failure);
+  }
+
+  @Test
+  void acceptsMinimalStages() {
+    var streams =
+        STREAMS.run(
+            ConcurrencyLimit.<String, String>unordered(
+                limiter, System::nanoTime, CompletableFuture::completedStage));
+    streams.second().request(1);
+    streams.first().sendNext("a");
+    streams.second().expectNext("a");
   }
 }

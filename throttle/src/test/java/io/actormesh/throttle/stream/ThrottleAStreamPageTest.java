@@ -81,6 +81,18 @@ class ThrottleAStreamPageTest {
   }
 
   @Test
+  void emitsResultsAsTheyComplete() throws Exception {
+    Source<Integer, NotUsed> ids = Source.range(1, 100);
+
+    Limiter limiter = new ConcurrencyLimiter("fetches", new FixedLimit(10));
+    Source<String, NotUsed> items =
+        ids.via(
+            ConcurrencyLimit.unordered(limiter, System::nanoTime, ThrottleAStreamPageTest::fetch));
+
+    assertThat(run(items)).hasSize(100);
+  }
+
+  @Test
   void admitsRequestsWithinLimit() throws Exception {
     Flow<Integer, String, NotUsed> service = Flow.of(Integer.class).map(id -> "item " + id);
 
@@ -119,6 +131,6 @@ class ThrottleAStreamPageTest {
             .results()
             .map(block -> block.group(1))
             .toList();
-    assertThat(blocks).hasSize(5).allSatisfy(block -> assertThat(source).contains(block));
+    assertThat(blocks).hasSize(6).allSatisfy(block -> assertThat(source).contains(block));
   }
 }
