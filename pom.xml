@@ -80,6 +80,7 @@
     <h2spec.version>0.6</h2spec.version>
     <kubernetes-mock.version>7.4.0</kubernetes-mock.version>
     <concurrency-limits.version>0.5.4</concurrency-limits.version>
+    <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
 
     <errorprone.version>2.42.0</errorprone.version>
@@ -310,6 +311,11 @@
         <groupId>com.netflix.concurrency-limits</groupId>
         <artifactId>concurrency-limits-core</artifactId>
         <version>${concurrency-limits.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.reactivestreams</groupId>
+        <artifactId>reactive-streams-tck</artifactId>
+        <version>${reactive-streams-tck.version}</version>
       </dependency>
       <!-- The OTLP message types, which tests use to decode exported traces. -->
       <dependency>
