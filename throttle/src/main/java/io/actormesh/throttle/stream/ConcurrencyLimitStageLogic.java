@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.stream.ActorAttributes.SupervisionStrategy;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Supervision;
@@ -38,8 +39,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
   private final ConcurrencyLimit<T, R> stage;
   private final SupervisionStrategy supervision;
   private final int headroom;
-  private final AsyncCallback<Completion<R>> completionCallback =
-      createAsyncCallback(this::onCompletion);
+  private final Consumer<Completion<R>> completionCallback;
 
   /** The elements that wait for a permit. */
   private final ArrayDeque<T> waiting = new ArrayDeque<>();
@@ -55,6 +55,15 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
     this.supervision = attributes.getMandatoryAttribute(SupervisionStrategy.class);
     this.headroom = stage.limiter instanceof Shadow ? SHADOW_HEADROOM : 0;
     setHandlers(stage.in, stage.out, this);
+    // Batching makes the unordered stage faster, but the ordered stage slower.
+    if (stage.ordered) {
+      AsyncCallback<Completion<R>> callback = createAsyncCallback(this::onCompletion);
+      this.completionCallback = callback::invoke;
+    } else {
+      BatchingCallback<Completion<R>> callback =
+          new BatchingCallback<>(this, this::onCompletion, done -> done.failure != null);
+      this.completionCallback = callback::invoke;
+    }
   }
 
   @Override
@@ -193,7 +202,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
           try {
             permits.release(outcome(failure), startedNanos, stage.clock.getAsLong());
           } finally {
-            completionCallback.invoke(new Completion<>(slot, result, failure));
+            completionCallback.accept(new Completion<>(slot, result, failure));
           }
         });
   }
