@@ -11,7 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.stream.ActorAttributes.SupervisionStrategy;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Supervision;
@@ -30,7 +32,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
 
   /** A position in the output order. A slot that is done without a result is skipped. */
   private static final class Slot<R> {
-    boolean done;
+    volatile boolean done;
     @Nullable R result;
   }
 
@@ -40,6 +42,8 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
   private final SupervisionStrategy supervision;
   private final int headroom;
   private final Consumer<Completion<R>> completionCallback;
+  private final AsyncCallback<Done> resultCallback = createAsyncCallback(done -> onResults());
+  private final AtomicBoolean wakeUpPending = new AtomicBoolean();
 
   /** The elements that wait for a permit. */
   private final ArrayDeque<T> waiting = new ArrayDeque<>();
@@ -47,6 +51,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
   /** The output. An ordered stage adds a slot at the start, and an unordered one on completion. */
   private final ArrayDeque<Slot<R>> slots = new ArrayDeque<>();
 
+  /** The number of operations that have no slot yet. */
   private int running;
 
   ConcurrencyLimitStageLogic(ConcurrencyLimit<T, R> stage, Attributes attributes) {
@@ -55,15 +60,9 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
     this.supervision = attributes.getMandatoryAttribute(SupervisionStrategy.class);
     this.headroom = stage.limiter instanceof Shadow ? SHADOW_HEADROOM : 0;
     setHandlers(stage.in, stage.out, this);
-    // Batching makes the unordered stage faster, but the ordered stage slower.
-    if (stage.ordered) {
-      AsyncCallback<Completion<R>> callback = createAsyncCallback(this::onCompletion);
-      this.completionCallback = callback::invoke;
-    } else {
-      BatchingCallback<Completion<R>> callback =
-          new BatchingCallback<>(this, this::onCompletion, done -> done.failure != null);
-      this.completionCallback = callback::invoke;
-    }
+    BatchingCallback<Completion<R>> callback =
+        new BatchingCallback<>(this, this::onCompletion, done -> done.failure != null);
+    this.completionCallback = callback::invoke;
   }
 
   @Override
@@ -116,7 +115,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
         push(stage.out, result);
       }
     }
-    int size = waiting.size() + slots.size() + (stage.ordered ? 0 : running);
+    int size = waiting.size() + slots.size() + running;
     if (isClosed(stage.in)) {
       if (size == 0) {
         completeStage();
@@ -124,7 +123,7 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
     } else if (!hasBeenPulled(stage.in)) {
       if (size == 0 || hasCapacity(size)) {
         pull(stage.in);
-      } else if (running > 0) {
+      } else if (running > 0 || (!slots.isEmpty() && !slots.element().done)) {
         // A limit cannot report that it has been raised.
         wakeUpWithin(PermitWaiter.RECHECK_NANOS);
       }
@@ -192,8 +191,9 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
     Slot<R> slot = new Slot<>();
     if (stage.ordered) {
       slots.add(slot);
+    } else {
+      running++;
     }
-    running++;
     PermitWaiter permits = waiter();
     long startedNanos = permits.startedNanos();
     // The callback may run on any thread, even after the stream has stopped.
@@ -202,13 +202,36 @@ final class ConcurrencyLimitStageLogic<T, R> extends WaitingStageLogic
           try {
             permits.release(outcome(failure), startedNanos, stage.clock.getAsLong());
           } finally {
-            completionCallback.accept(new Completion<>(slot, result, failure));
+            if (stage.ordered && failure == null) {
+              publish(slot, result);
+            } else {
+              completionCallback.accept(new Completion<>(slot, result, failure));
+            }
           }
         });
   }
 
+  /**
+   * Stores an ordered result directly, so that one wake-up emits all results that have arrived. May
+   * run on any thread.
+   */
+  private void publish(Slot<R> slot, @Nullable R result) {
+    slot.result = result;
+    slot.done = true;
+    if (!wakeUpPending.get() && wakeUpPending.compareAndSet(false, true)) {
+      resultCallback.invoke(Done.done());
+    }
+  }
+
+  private void onResults() {
+    wakeUpPending.set(false);
+    advance();
+  }
+
   private void onCompletion(Completion<R> completion) {
-    running--;
+    if (!stage.ordered) {
+      running--;
+    }
     completion.slot.done = true;
     completion.slot.result = completion.result;
     if (completion.failure != null) {
