@@ -57,7 +57,7 @@ final class KeptFields {
 
   private static void logKept(String persistenceId, String field) {
     LOG.info(
-        "Keeping the stored field {} of {}, which this release does not have. If it was removed for good,"
+        "Keeping the stored field {} of {}, which this release does not have. If it was removed permanently,"
             + " name it in @JsonIgnoreProperties on its type, so that the next write erases it."
             + " Further occurrences are not logged.",
         field,

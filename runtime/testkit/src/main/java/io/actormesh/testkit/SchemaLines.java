@@ -41,12 +41,12 @@ final class SchemaLines {
     }
   }
 
-  /** Returns the lines of what the types write. */
+  /** Returns the schema with which the types write values. */
   static SchemaLines current(List<StoredType> types) {
     return new SchemaLines(types, false);
   }
 
-  /** Returns the lines of what the types can read. */
+  /** Returns the schema of all values that the types can read, including their aliases. */
   static SchemaLines readable(List<StoredType> types) {
     return new SchemaLines(types, true);
   }

@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Warns once for each field of a class whose default may not be what the application intends.
- * Thread-safe.
- */
+/** Warns once for each field of a class whose default may be unintended. Thread-safe. */
 final class EvolutionLog {
   private static final Logger LOG = LoggerFactory.getLogger(EvolutionLog.class);
   private static final String ONCE = " Further occurrences are not logged.";

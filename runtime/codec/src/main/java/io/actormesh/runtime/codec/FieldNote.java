@@ -6,9 +6,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Tells a reader what the fields of an encoded object do not: which other fields the writer's
- * version of the type has, and what it calls renamed ones. Without it, an omitted null looks like a
- * field that did not exist yet. Immutable.
+ * Lists the omitted fields and the aliases of an encoded object. Without this list, a reader cannot
+ * distinguish an omitted null from a field that the writer's version of the type lacks. Immutable.
  *
  * <p>The note is the object's first field, which earlier releases skip. It consists of the version
  * byte and of field tags. A plain tag is that of a field that was omitted because it is null or

@@ -88,7 +88,7 @@ final class ScalarChanges {
   private Object sameNumber(JsonParser in) throws IOException {
     Number stored = number(in);
     if (!floating) {
-      // The shortest text of a float is what its writer meant, unlike its binary expansion.
+      // The text form converts 0.1 to 0.1, whereas the binary expansion would add digits.
       return stored instanceof BigDecimal ? value.read(in) : parseDecimal(stored.toString());
     }
     Number converted =

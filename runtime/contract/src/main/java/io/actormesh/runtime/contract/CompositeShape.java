@@ -221,7 +221,7 @@ public final class CompositeShape implements Shape {
     return declaration(component).hasDefault() ? INITIAL_VALUE : defaultValue;
   }
 
-  /** Returns whether an argument of {@link #restore} stands for a value that the input lacks. */
+  /** Returns whether an argument of {@link #restore} represents a value that the input lacks. */
   public static boolean isMissing(@Nullable Object argument) {
     return argument instanceof Missing || argument == INITIAL_VALUE;
   }
