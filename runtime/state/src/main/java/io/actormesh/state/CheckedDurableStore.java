@@ -1,6 +1,5 @@
 package io.actormesh.state;
 
-
 import io.actormesh.runtime.codec.Drift;
 import io.actormesh.runtime.state.StateSerializer.Serialized;
 import io.actormesh.state.JournalRow.Value;
