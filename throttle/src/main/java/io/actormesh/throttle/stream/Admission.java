@@ -1,5 +1,7 @@
 package io.actormesh.throttle.stream;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter;
 import java.util.function.BiFunction;
@@ -40,8 +42,8 @@ public final class Admission<I, O> extends GraphStage<BidiShape<I, I, O, O>> {
       new BidiShape<>(requests, admitted, responses, answers);
 
   private Admission(Limiter limiter, LongSupplier clock, BiFunction<I, Refused, O> refusal) {
-    this.limiter = limiter;
-    this.clock = clock;
+    this.limiter = requireNonNull(limiter, "limiter");
+    this.clock = requireNonNull(clock, "clock");
     this.refusal = refusal;
   }
 

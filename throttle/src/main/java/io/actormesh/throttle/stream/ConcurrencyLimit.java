@@ -1,5 +1,7 @@
 package io.actormesh.throttle.stream;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.throttle.Limiter;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -40,8 +42,8 @@ public final class ConcurrencyLimit<T, R> extends GraphStage<FlowShape<T, R>> {
 
   private ConcurrencyLimit(
       Limiter limiter, LongSupplier clock, Function<T, CompletionStage<R>> work, boolean ordered) {
-    this.limiter = limiter;
-    this.clock = clock;
+    this.limiter = requireNonNull(limiter, "limiter");
+    this.clock = requireNonNull(clock, "clock");
     this.work = work;
     this.ordered = ordered;
   }

@@ -41,10 +41,10 @@ public final class RateLimit<T> extends GraphStage<FlowShape<T, T>> {
   private final FlowShape<T, T> shape = FlowShape.of(in, out);
 
   private RateLimit(Limiter limiter, int caller, ToLongFunction<T> cost, LongSupplier clock) {
-    this.limiter = limiter;
+    this.limiter = requireNonNull(limiter, "limiter");
     this.caller = caller;
     this.cost = cost;
-    this.clock = clock;
+    this.clock = requireNonNull(clock, "clock");
   }
 
   /**
