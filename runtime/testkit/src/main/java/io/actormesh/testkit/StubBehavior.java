@@ -6,6 +6,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,12 +15,41 @@ final class StubBehavior<C> extends BehaviorInterceptor<Object, C> {
 
   private static final Logger LOG = LoggerFactory.getLogger(StubBehavior.class);
 
-  private StubBehavior() {
+  private final Behavior<C> initial;
+
+  /** The reason why the behavior is not running, if it has failed to start. */
+  private @Nullable RuntimeException startFailure;
+
+  private StubBehavior(Behavior<C> initial) {
     super(Object.class);
+    this.initial = initial;
   }
 
   static <C> Behavior<StubDelivery<C>> of(Behavior<C> behavior) {
-    return Behaviors.<Object, C>intercept(StubBehavior::new, behavior).narrow();
+    return Behaviors.<Object, C>intercept(() -> new StubBehavior<>(behavior), behavior).narrow();
+  }
+
+  /** Keeps the actor running if the behavior fails to start, so that calls fail with the cause. */
+  @Override
+  public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
+    try {
+      Behavior<C> started = target.start(context);
+      if (Behavior.isAlive(started)) {
+        return started;
+      }
+      startFailure =
+          new IllegalStateException(
+              "The stub stopped while it was starting. A stub cannot use persistence or the cluster.");
+    } catch (RuntimeException thrown) {
+      startFailure = thrown;
+    }
+    LOG.error("A stub failed to start.", startFailure);
+    return Behaviors.ignore();
+  }
+
+  /** Starts a stopped behavior again, as the mesh does for a hosted service. */
+  private Behavior<C> orRestart(Behavior<C> next) {
+    return Behavior.isAlive(next) ? next : initial;
   }
 
   @Override
@@ -27,9 +57,13 @@ final class StubBehavior<C> extends BehaviorInterceptor<Object, C> {
   public Behavior<C> aroundReceive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<C> target) {
     if (!(message instanceof StubDelivery<?> received)) {
-      return target.apply(context, (C) message);
+      return orRestart(target.apply(context, (C) message));
     }
     StubDelivery<C> delivery = (StubDelivery<C>) received;
+    if (startFailure != null) {
+      delivery.call().fail(startFailure);
+      return Behaviors.same();
+    }
     if (delivery.call().operation().oneWay()) {
       // The call must succeed even if the actor throws before the sending thread has completed it.
       delivery.call().onDelivered();
@@ -47,6 +81,6 @@ final class StubBehavior<C> extends BehaviorInterceptor<Object, C> {
     if (Behavior.isUnhandled(next.get(0))) {
       delivery.call().failUnhandled();
     }
-    return next.get(0);
+    return orRestart(next.get(0));
   }
 }

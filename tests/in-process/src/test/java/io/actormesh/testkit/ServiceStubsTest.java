@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +71,49 @@ class ServiceStubsTest {
     for (MeshNode node : mesh.nodes()) {
       assertThat(Prices.price(node.client(CHECKOUT))).isEqualTo(900);
       assertThat(Prices.price(node.client(Prices.CONTRACT))).isEqualTo(900);
+    }
+  }
+
+  @Test
+  void stubThatStopsIsStartedAgain(MeshCluster mesh) throws Exception {
+    mesh.stub(
+        ABSENT,
+        Behaviors.receiveMessage(
+            command -> {
+              ((GetPrice) command).replyTo().tell(7L);
+              return Behaviors.stopped();
+            }));
+
+    assertThat(Prices.price(mesh.client(ABSENT))).isEqualTo(7);
+    assertThat(Prices.price(mesh.client(ABSENT))).isEqualTo(7);
+  }
+
+  @Test
+  void stubThatFailsToStartFailsCallsWithTheCause(MeshCluster mesh) {
+    mesh.stub(
+        ABSENT,
+        Behaviors.setup(
+            context -> {
+              throw new IllegalStateException("no price list");
+            }));
+
+    assertThatThrownBy(() -> Prices.price(mesh.client(ABSENT)))
+        .hasMessageContaining("no price list");
+  }
+
+  @Test
+  void failureOfANestedCallHasTheSameCodeWithAndWithoutAMesh(MeshCluster mesh) {
+    Behavior<Prices.Command> overloaded =
+        Behaviors.receiveMessage(
+            command -> {
+              throw MeshStubs.failure(FailureCode.OVERLOADED);
+            });
+    mesh.stub(Prices.CONTRACT, overloaded);
+    mesh.stub(ABSENT, Prices.forwarding(mesh.client(Prices.CONTRACT)));
+
+    for (ServiceContract<Prices.Command> caller : List.of(CHECKOUT, ABSENT)) {
+      assertThatThrownBy(() -> mesh.client(caller).<String>ask(Prices.WhoAmI::new).join())
+          .hasMessageContainingAll("MESH-SERVICE-FAILED", "MESH-OVERLOADED");
     }
   }
 

@@ -113,13 +113,16 @@ public final class StubbedCall<C> {
     }
   }
 
-  /** Fails the call. Unlike a hosted service, a stub can choose the code with a failure. */
+  /**
+   * Fails the call. Unlike a hosted service, a stub can choose the code, with a failure that does
+   * not come from another call.
+   */
   public void fail(Throwable error) {
     Throwable cause = RelayedFailures.unwrap(error);
     if (RelayedFailures.isRejection(cause)
         || operation().errors().values().stream().anyMatch(t -> t.rawType() == cause.getClass())) {
       reject(cause);
-    } else if (cause instanceof MeshFailure chosen) {
+    } else if (cause instanceof MeshFailure chosen && chosen.detail().operation().isEmpty()) {
       Duration retryAfter = chosen.retryAfter().orElse(null);
       call.fail(chosen.code(), chosen.started(), chosen.detail().message(), retryAfter);
     } else {
