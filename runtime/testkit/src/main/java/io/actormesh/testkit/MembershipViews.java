@@ -10,6 +10,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 
@@ -50,6 +51,23 @@ final class MembershipViews {
                 + members
                 + ", unreachable: "
                 + state.getUnreachable());
+  }
+
+  /** Checks that a node sees each of the given nodes as up and reachable. */
+  static Optional<String> checkReachable(MeshNode node, List<MeshNode> others) {
+    CurrentClusterState state = state(node);
+    List<UniqueAddress> reachable =
+        members(state).stream()
+            .filter(
+                each ->
+                    each.status() == MemberStatus.up() && !state.getUnreachable().contains(each))
+            .map(Member::uniqueAddress)
+            .toList();
+    return others.stream()
+        .filter(
+            other -> !reachable.contains(Cluster.get(other.system()).selfMember().uniqueAddress()))
+        .map(other -> node.name() + " does not see " + other.name() + " as a reachable member")
+        .findFirst();
   }
 
   /**

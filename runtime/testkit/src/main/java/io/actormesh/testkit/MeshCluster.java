@@ -1,5 +1,7 @@
 package io.actormesh.testkit;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -123,8 +125,9 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * starts.
    *
    * <p>The actor runs in a separate, local actor system. The service's access rules, limits,
-   * traffic rules, retries and deduplication do not apply to it. If it throws a {@code
-   * MeshFailure}, the call fails with the same code. An exception does not stop the actor.
+   * traffic rules, retries and deduplication do not apply to it. Seeded faults do not apply either.
+   * If it throws a {@link MeshStubs#failure}, the call fails with the same code. An exception does
+   * not stop the actor, and a behavior that stops is started again.
    */
   public <C> void stub(ServiceContract<C> contract, Behavior<C> behavior) {
     stubs.addBehavior(contract, behavior);
@@ -150,14 +153,14 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * Returns clients that call from the first running node as if the ingress had authenticated the
    * given user. The identity applies to the access rules of services, views and entities, to {@code
    * CallContext.identity()} and to idempotency keys, and nested calls inherit it. The result does
-   * not support {@code external}.
+   * not support {@code external}. Like every client, it stops working when its node terminates.
    *
    * @param identity the subject of a token or the name of an API key
    * @throws IllegalArgumentException unless the identity has 1 to 256 characters, no control
    *     characters, and no leading or trailing whitespace
    */
   public ServiceClients as(String identity) {
-    return firstRunning().clientsAs(identity);
+    return firstRunning().clientsAs(requireNonNull(identity, "identity"));
   }
 
   /**
@@ -166,13 +169,21 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * stay registered, and handle the events that are persisted afterward. Stateless services and
    * singletons keep running. Calls in flight may take up to 5 seconds to finish.
    *
-   * @throws IllegalStateException if the database is neither the test kit's in-memory database nor
-   *     one whose URL the test has set in the mesh's {@code config} or {@code environment}; nothing
-   *     is deleted in that case
+   * @throws IllegalStateException if a node is paused, or if the database is neither the test kit's
+   *     in-memory database nor one whose URL the test has set in the mesh's {@code config} or
+   *     {@code environment}; nothing is deleted in that case
    */
   public synchronized void resetState() {
     Map<Integer, MeshNode> running = new TreeMap<>(nodesByIndex);
     running.values().removeIf(node -> !isRunning(node));
+    for (MeshNode node : running.values()) {
+      if (threads(node).isPaused()) {
+        throw new IllegalStateException(
+            "Cannot reset the stored state, because "
+                + node.name()
+                + " is paused. Resume or kill it first.");
+      }
+    }
     MeshReset.run(spec, running, waiter);
   }
 
@@ -395,6 +406,10 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
     stubs.clear();
     nodes().forEach(this::resume);
     network.heal();
+    // A node that was removed while it was paused or isolated terminates only now.
+    waiter.await(
+        "the nodes to reach each other or to terminate",
+        () -> firstProblem(node -> MembershipViews.checkReachable(node, nodes())));
     List<Integer> surplus = nodesByIndex.keySet().stream().filter(p -> p >= spec.nodes()).toList();
     surplus.stream().map(nodesByIndex::get).filter(MeshCluster::isRunning).forEach(this::drain);
     nodesByIndex.keySet().removeAll(surplus);

@@ -41,6 +41,10 @@ final class NodeThreads {
     executors.forEach(PausableExecutor::pause);
   }
 
+  synchronized boolean isPaused() {
+    return paused;
+  }
+
   synchronized void resume() {
     paused = false;
     executors.forEach(PausableExecutor::resume);

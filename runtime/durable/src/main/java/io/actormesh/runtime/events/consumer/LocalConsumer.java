@@ -211,7 +211,18 @@ final class LocalConsumer {
     suspended = true;
     DeliveryEngine running = engine;
     engine = null;
-    return running == null ? CompletableFuture.completedFuture(Done.done()) : running.stop(timeout);
+    return running == null
+        ? CompletableFuture.completedFuture(Done.done())
+        : running.stop(timeout).whenComplete((done, failure) -> warnIfRunning(running));
+  }
+
+  private void warnIfRunning(DeliveryEngine stoppedEngine) {
+    if (stoppedEngine.stats().inFlight() > 0) {
+      LOG.warn(
+          "A handler of the consumer '{}' is still running, so it can write after the reset. Let it"
+              + " finish before its test ends, for example with awaitConsumers().",
+          settings.name());
+    }
   }
 
   /** Starts a new engine after {@link #suspend}. Blocks. */
