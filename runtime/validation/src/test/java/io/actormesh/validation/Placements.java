@@ -67,13 +67,11 @@ final class Placements {
   record Cash() implements Payment {}
 
   interface HasAccessor {
-    @Positive
-    int x();
+    @Positive int x();
   }
 
   interface HasGetter {
-    @Positive
-    int getCount();
+    @Positive int getCount();
   }
 
   abstract static class Base {
@@ -87,9 +85,7 @@ final class Placements {
   @GroupSequence({Default.class, Strict.class})
   interface Ordered {}
 
-  @NotBlank
-  @Size(max = 3)
-  @Constraint(validatedBy = {})
+  @NotBlank @Size(max = 3) @Constraint(validatedBy = {})
   @Retention(RetentionPolicy.RUNTIME)
   public @interface Code {
     String message() default "must be a code";
@@ -141,8 +137,7 @@ final class Placements {
   @Case(valid = "{'x':1}", invalid = "{'x':-1}", warning = "@Positive on x")
   record OnAccessor(int x) implements Command {
     @Override
-    @Positive
-    public int x() {
+    @Positive public int x() {
       return x;
     }
   }
@@ -152,16 +147,14 @@ final class Placements {
       invalid = "{'x':-1}",
       warning = {"@AssertTrue on ordered", "getter"})
   record OnMethod(int x) implements Command {
-    @AssertTrue
-    boolean ordered() {
+    @AssertTrue boolean ordered() {
       return x > 0;
     }
   }
 
   @Case(valid = "{'x':1}", invalid = "{'x':-1}", error = "ordered: ")
   record OnGetter(int x) implements Command {
-    @AssertTrue
-    boolean isOrdered() {
+    @AssertTrue boolean isOrdered() {
       return x > 0;
     }
   }
@@ -318,8 +311,7 @@ final class Placements {
 
   @Case(valid = "{'x':1}", invalid = "{'x':-1}", error = "line.qty: ")
   record CascadedGetter(int x) implements Command {
-    @Valid
-    Line getLine() {
+    @Valid Line getLine() {
       return new Line(x);
     }
   }
@@ -370,8 +362,7 @@ final class Placements {
   record NotNullSafe(@Even Integer x) implements Command {}
 
   @Case(valid = "{'x':2}", invalid = "{'x':1}", error = "must be even")
-  @Even
-  record OnClass(int x) implements Command, IntSupplier {
+  @Even record OnClass(int x) implements Command, IntSupplier {
     @Override
     public int getAsInt() {
       return x;
@@ -466,8 +457,7 @@ final class Placements {
       invalid = "{'x':-1,'y':1}",
       error = "x: ",
       warning = {"@Even on the class", "HV000030"})
-  @Even
-  record ClassWithoutValidator(@Positive int x, int y) implements Command {}
+  @Even record ClassWithoutValidator(@Positive int x, int y) implements Command {}
 
   @Case(
       valid = "{'x':1,'y':[{'code':1}]}",
@@ -487,8 +477,7 @@ final class Placements {
       return x;
     }
 
-    @NotBlank
-    int getSize() {
+    @NotBlank int getSize() {
       return x;
     }
   }
