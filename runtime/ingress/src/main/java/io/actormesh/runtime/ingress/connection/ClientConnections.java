@@ -5,10 +5,12 @@ import io.actormesh.runtime.ingress.IngressObserver;
 import io.actormesh.runtime.ingress.LogRateLimiter;
 import io.actormesh.runtime.memory.BufferBudget;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +77,7 @@ public final class ClientConnections {
         new ClientConnection(channel, now + headTimeoutNanos, buffers, this::onEviction);
     boolean hasRoom = open.size() < capacity.max() || makeRoom(now);
     (hasRoom ? open : aborted).add(connection);
-    channel.closeFuture().addListener(closed -> onClosed(connection));
+    channel.closeFuture().addListener(closed -> onClosed(connection, channel.eventLoop()));
     if (!hasRoom) {
       connection.abort();
     }
@@ -104,10 +106,16 @@ public final class ClientConnections {
     }
   }
 
-  private void onClosed(ClientConnection connection) {
-    connection.buffers().close();
+  private void onClosed(ClientConnection connection, EventLoop loop) {
     open.remove(connection);
     aborted.remove(connection);
+    // The handlers free their buffers in a later task, after the loop has read from all other ready
+    // sockets. Until then, the buffers must count against the budget.
+    try {
+      loop.execute(connection.buffers()::close);
+    } catch (RejectedExecutionException shutDown) {
+      connection.buffers().close();
+    }
   }
 
   /**

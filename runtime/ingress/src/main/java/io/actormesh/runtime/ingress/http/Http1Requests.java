@@ -130,7 +130,10 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     } else if (state == State.RESPONSE) {
       queued.add(message);
       queuedMemory.add(size(message));
-      if (queued.size() > MAX_QUEUED_MESSAGES || queuedMemory.size() > MAX_QUEUED_BYTES) {
+      if (queuedMemory.isEvicted()) {
+        // After a client has closed its socket, Netty reads all remaining input despite auto-read.
+        discardInput();
+      } else if (queued.size() > MAX_QUEUED_MESSAGES || queuedMemory.size() > MAX_QUEUED_BYTES) {
         var unused = context.channel().config().setAutoRead(false);
       }
     } else {
