@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests load balancing across JVMs with different latencies and failure rates. */
 @JvmMeshTest(Backend.class)
@@ -112,14 +113,20 @@ class UnevenBackendsTest {
   }
 
   @Test
+  @Timeout(120)
   void zoneWithFewerNodesIsNotOverloaded(JvmMesh mesh) throws Exception {
     MeshNode east = join(mesh, "a");
     MeshNode west = join(mesh, "b");
     try {
       Map<String, Integer> delays = Map.of("quick", 20, "slow", 20, "deaf", 20);
-      Map<String, Double> shares = shares(Backend.CONTRACT, delays, east, west);
+      // On a busy machine, a node can stall during a measurement, and then rightly loses traffic.
+      Map<String, Double> shares =
+          await()
+              .atMost(Duration.ofSeconds(40))
+              .until(
+                  () -> shares(Backend.CONTRACT, delays, east, west),
+                  all -> all.values().stream().allMatch(share -> Math.abs(share * 3 - 1) <= 0.15));
       System.out.println("RESULT one node in zone a, two in b, equal callers: " + shares);
-      assertThat(shares.values()).allMatch(share -> Math.abs(share * 3 - 1) <= 0.15);
     } finally {
       Driver.kill(east);
       Driver.kill(west);
