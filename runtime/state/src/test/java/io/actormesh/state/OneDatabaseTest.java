@@ -238,6 +238,7 @@ class OneDatabaseTest {
     assertThat(right.running()).isNotNull();
 
     production.execute("create user " + user + " superuser");
+    right.awaitAdmin("/health/ready", 200, "ready");
     right.appendToAll(1);
     production.execute("create user " + user + "r superuser");
 
