@@ -29,6 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -50,6 +52,7 @@ final class KubernetesApi implements AutoCloseable {
           new KubernetesCrudDispatcher(),
           /* useHttps= */ false);
   private final HttpClient forward = HttpClient.newHttpClient();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpsServer ingress;
   private final KubernetesClient client;
   private final ConcurrentLinkedQueue<String> rejected = new ConcurrentLinkedQueue<>();
@@ -63,6 +66,9 @@ final class KubernetesApi implements AutoCloseable {
     ingress = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     ingress.setHttpsConfigurator(new HttpsConfigurator(createSslContext()));
     ingress.createContext("/", this::serve);
+    // By default, one thread serves all requests, so a slow node's handshake would delay the
+    // others.
+    ingress.setExecutor(threads);
     ingress.start();
   }
 
@@ -107,6 +113,7 @@ final class KubernetesApi implements AutoCloseable {
   @Override
   public void close() {
     ingress.stop(0);
+    threads.shutdownNow();
     client.close();
     mock.destroy();
   }
