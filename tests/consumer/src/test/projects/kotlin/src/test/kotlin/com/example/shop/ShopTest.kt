@@ -96,12 +96,12 @@ class ShopTest {
 
     @ParameterizedTest
     @ValueSource(strings = ["cbor", "kryo"])
-    fun `older sender gets the defaults of non-null values`(service: String, mesh: MeshCluster) {
+    fun `properties that an older sender lacks get their defaults`(service: String, mesh: MeshCluster) {
         val client = mesh.node(1).client(ServiceContract.of(service, Earlier::class.java))
 
         val reply = client.ask<Product> { Earlier.Publish(Earlier.Product("t-1", "Tea", "Acme"), it) }.get()
 
-        assertEquals(Product(Sku("t-1"), "Tea", "Acme", null, null, label = null, tags = emptyList()), reply)
+        assertEquals(Product(Sku("t-1"), "Tea", "Acme", null, null), reply)
         assertEquals("A1", reply.shelf)
     }
 
