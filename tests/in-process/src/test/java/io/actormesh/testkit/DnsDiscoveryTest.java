@@ -201,7 +201,7 @@ class DnsDiscoveryTest {
       try (ProxiedServer spare = new ProxiedServer(sparePort)) {
         try (ProxiedServer heavy = new ProxiedServer(heavyPort);
             ProxiedServer light = new ProxiedServer(lightPort)) {
-          assertThat(distribute(mesh, heavy, light, spare, backend)).containsExactly(38, 2, 0, 0);
+          awaitDistribution(mesh, List.of(38, 2, 0, 0), heavy, light, spare, backend);
         }
         awaitDistribution(mesh, List.of(40, 0), spare, backend);
       }
