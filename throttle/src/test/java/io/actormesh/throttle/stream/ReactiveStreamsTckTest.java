@@ -35,6 +35,9 @@ import org.reactivestreams.tck.TestEnvironment;
 /**
  * Runs the required publisher rules of the Reactive Streams TCK on each stage. The TCK's methods
  * are TestNG tests, which this class invokes as dynamic JUnit tests.
+ *
+ * <p>Rule 3.13 is omitted. It concerns the subscriber, which only Pekko's sink references, and its
+ * test forces a full garbage collection that pauses all other tests in the JVM.
  */
 @Tag("extended")
 class ReactiveStreamsTckTest {
@@ -83,6 +86,7 @@ class ReactiveStreamsTckTest {
         name,
         Arrays.stream(PublisherVerification.class.getMethods())
             .filter(rule -> rule.getName().matches("(required|stochastic)_.*"))
+            .filter(rule -> !rule.getName().contains("_spec313_"))
             .sorted(Comparator.comparing(Method::getName))
             .map(rule -> dynamicTest(name + " " + rule.getName(), () -> run(rule, stage))));
   }
@@ -104,12 +108,10 @@ class ReactiveStreamsTckTest {
     /** The TCK 1.0.4 checks for an expected error only once, after this time. */
     private static final long POLL_MILLIS = 2000;
 
-    private static final long GC_DELAY_MILLIS = 2000;
-
     private final Supplier<Flow<ByteString, ByteString, NotUsed>> stage;
 
     Verification(Supplier<Flow<ByteString, ByteString, NotUsed>> stage) {
-      super(new TestEnvironment(TIMEOUT_MILLIS, NO_SIGNALS_MILLIS, POLL_MILLIS), GC_DELAY_MILLIS);
+      super(new TestEnvironment(TIMEOUT_MILLIS, NO_SIGNALS_MILLIS, POLL_MILLIS));
       this.stage = stage;
     }
 
