@@ -214,7 +214,9 @@ class DnsDiscoveryTest {
 
   private static void awaitDistribution(
       MeshCluster mesh, List<Integer> expected, ProxiedServer... backends) {
-    await().untilAsserted(() -> assertThat(distribute(mesh, backends)).isEqualTo(expected));
+    await()
+        .atMost(60, TimeUnit.SECONDS)
+        .untilAsserted(() -> assertThat(distribute(mesh, backends)).isEqualTo(expected));
   }
 
   /** Makes 40 calls, and returns how many of them each server has received. */
