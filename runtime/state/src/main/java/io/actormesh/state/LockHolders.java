@@ -19,9 +19,9 @@ final class LockHolders {
   private static final int MIN_AGE_SECONDS = 10;
 
   /**
-   * The query for the locks that can block a write. It omits those of reads, backups and vacuums,
-   * and commits that wait for a standby, which would become visible unreplicated if they were
-   * terminated. It includes a requested table lock, because later statements queue behind it.
+   * The query for the locks that can block a write. It ignores reads, backups and vacuums. It also
+   * ignores a commit that waits for a standby, because terminating it would expose unreplicated
+   * data. It includes a requested table lock, because later statements queue behind it.
    */
   private static final String LOCKS =
       """
