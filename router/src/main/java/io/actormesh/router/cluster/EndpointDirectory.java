@@ -3,6 +3,7 @@ package io.actormesh.router.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.membership.InstanceEntry;
+import io.actormesh.membership.InstanceState;
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
@@ -44,6 +45,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class EndpointDirectory {
 
   private static final String DRAINING = "draining";
+  private static final String STARTING = "starting";
 
   private final Balancers balancers;
   private final Function<String, OutlierDetector> outlierDetectorFactory;
@@ -59,6 +61,7 @@ public final class EndpointDirectory {
   private volatile RemoteEndpoints remote = RemoteEndpoints.NONE;
   private BiFunction<NodeId, String, String> exclusions = (node, service) -> "";
   private CallerLocality callerLocality = CallerLocality.UNKNOWN;
+  private boolean usesStartingNodes;
 
   /**
    * Creates a directory from an initial registry snapshot.
@@ -174,6 +177,15 @@ public final class EndpointDirectory {
     routes.values().forEach(route -> refresh(route, now));
   }
 
+  /**
+   * Makes the instances of starting nodes, including this one, the last resort of this node's calls
+   * for as long as this node is starting.
+   */
+  public synchronized void useStartingNodes() {
+    usesStartingNodes = true;
+    accept(latest);
+  }
+
   /** Sets the source of the endpoints in other clusters. */
   public void setRemoteEndpoints(RemoteEndpoints endpoints) {
     remote = endpoints;
@@ -269,7 +281,13 @@ public final class EndpointDirectory {
       // endpoint is available.
       return instance.instance().weight() == 0 ? EndpointState.SERVING : EndpointState.READY;
     }
-    return exclusionReason(instance).equals(DRAINING)
+    String reason = exclusionReason(instance);
+    boolean startsTogether =
+        usesStartingNodes
+            && reason.equals(STARTING)
+            && instance.instance().state() == InstanceState.READY
+            && latest.isStarting(latest.self());
+    return startsTogether || reason.equals(DRAINING)
         ? EndpointState.SERVING
         : EndpointState.UNAVAILABLE;
   }
@@ -290,7 +308,7 @@ public final class EndpointDirectory {
       return "unreachable";
     }
     if (instance.node().state() == NodeState.STARTING) {
-      return "starting";
+      return STARTING;
     }
     InstanceEntry entry = instance.instance();
     return switch (entry.state()) {

@@ -6,16 +6,31 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 
 /** Validates messages with Hibernate Validator. Thread-safe. */
 public final class BeanValidator implements MessageValidator {
 
-  private final Provider standard = new Provider(Exclusions.NONE);
+  private final Function<Exclusions, Provider> providers;
+  private final Provider standard;
   private final Map<Operation<?>, Enforcement> cache =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /** Creates the validator. {@link java.util.ServiceLoader} calls this constructor. */
-  public BeanValidator() {}
+  public BeanValidator() {
+    this(exclusions -> new Provider(exclusions, null));
+  }
+
+  private BeanValidator(Function<Exclusions, Provider> providers) {
+    this.providers = providers;
+    this.standard = providers.apply(Exclusions.NONE);
+  }
+
+  @Override
+  public MessageValidator withFactory(Function<Class<?>, Object> factory) {
+    return new BeanValidator(
+        exclusions -> new Provider(exclusions, new InjectedValidators(factory)));
+  }
 
   @Override
   public Enforcement enforcementOf(Operation<?> operation) {
@@ -26,7 +41,8 @@ public final class BeanValidator implements MessageValidator {
   private Enforcement analyze(Operation<?> operation) {
     Exclusions exclusions = Exclusions.ofReplyReference(operation);
     while (true) {
-      Provider provider = exclusions.equals(Exclusions.NONE) ? standard : new Provider(exclusions);
+      Provider provider =
+          exclusions.equals(Exclusions.NONE) ? standard : providers.apply(exclusions);
       try {
         Coverage coverage = Coverage.of(operation, provider);
         return new Enforcement(
@@ -37,7 +53,7 @@ public final class BeanValidator implements MessageValidator {
             coverage.enforced(),
             coverage.problems());
       } catch (Trial.Failure failure) {
-        Exclusions extended = exclusions.isolate(failure.type, failure.groups());
+        Exclusions extended = exclusions.isolate(failure.type, failure.groups(), providers);
         if (extended.equals(exclusions)) {
           Coverage none = Coverage.none(operation, provider, Gap.unusableClass(failure));
           return new Enforcement(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.hibernate.validator.HibernateValidatorConfiguration;
 import org.hibernate.validator.cfg.ConstraintMapping;
@@ -50,20 +51,23 @@ record Exclusions(Set<Class<?>> types, Map<AnnotatedElement, Gap> sources) {
    * Adds the members of a class that fail its trial. It starts without the annotations of the
    * class, and restores them member by member.
    */
-  Exclusions isolate(Class<?> type, Set<Class<?>> groups) {
+  Exclusions isolate(
+      Class<?> type, Set<Class<?>> groups, Function<Exclusions, Provider> providers) {
     List<AnnotatedElement> candidates =
         sourcesOf(type).stream().filter(each -> !sources.containsKey(each)).toList();
     Exclusions result = restrict(type);
     for (AnnotatedElement candidate : candidates) {
       result = result.with(candidate, Gap.PLACEMENT);
     }
-    if (result.failure(type, groups).isPresent()) {
+    if (failure(providers.apply(result), type, groups).isPresent()) {
       return this;
     }
     for (AnnotatedElement candidate : candidates) {
       Exclusions restored = result.without(candidate);
       result =
-          restored.failure(type, groups).map(gap -> restored.with(candidate, gap)).orElse(restored);
+          failure(providers.apply(restored), type, groups)
+              .map(gap -> restored.with(candidate, gap))
+              .orElse(restored);
     }
     return result;
   }
@@ -96,9 +100,9 @@ record Exclusions(Set<Class<?>> types, Map<AnnotatedElement, Gap> sources) {
         .toList();
   }
 
-  private Optional<Gap> failure(Class<?> type, Set<Class<?>> groups) {
+  private static Optional<Gap> failure(Provider provider, Class<?> type, Set<Class<?>> groups) {
     try {
-      new Provider(this).trial.run(type, groups);
+      provider.trial.run(type, groups);
       return Optional.empty();
     } catch (Trial.Failure failure) {
       return Optional.of(Gap.unusableMember(failure));

@@ -1,5 +1,6 @@
 package io.actormesh.validation;
 
+import jakarta.validation.ConstraintValidatorFactory;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.MessageInterpolator;
 import jakarta.validation.Validation;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.hibernate.validator.HibernateValidator;
 import org.hibernate.validator.HibernateValidatorConfiguration;
 import org.hibernate.validator.HibernateValidatorFactory;
+import org.jspecify.annotations.Nullable;
 
 /** An instance of Hibernate Validator that ignores the excluded annotations. Thread-safe. */
 final class Provider {
@@ -26,12 +28,18 @@ final class Provider {
   private final Validator complete;
   private final Validator failFast;
 
-  Provider(Exclusions exclusions) {
+  /**
+   * Creates a provider, which uses the default constructors of validators if there is no factory.
+   */
+  Provider(Exclusions exclusions, @Nullable ConstraintValidatorFactory validators) {
     HibernateValidatorConfiguration configuration =
         Validation.byProvider(HibernateValidator.class)
             .configure()
             .addValueExtractor(new SourceExtractor());
     exclusions.applyTo(configuration);
+    if (validators != null) {
+      configuration.constraintValidatorFactory(validators);
+    }
     HibernateValidatorFactory factory =
         configuration.buildValidatorFactory().unwrap(HibernateValidatorFactory.class);
     this.exclusions = exclusions;

@@ -246,7 +246,7 @@ class BeanValidationTest {
   @Test
   void constraintsWithoutEffectAreReported() {
     Operation<?> order = CONTRACT.operation("order").orElseThrow();
-    assertThat(MessageValidator.problems(order)).isEmpty();
+    assertThat(MessageValidator.DEFAULT.enforcementOf(order).problems()).isEmpty();
     assertThat(DeclaredConstraints.withoutProvider(order).toString())
         .contains("@Positive on quantity", "actormesh-validation");
     assertThat(problems("unchecked")).contains("Unchecked.note", "@Valid");
@@ -255,6 +255,9 @@ class BeanValidationTest {
   }
 
   private static String problems(String operation) {
-    return MessageValidator.problems(CONTRACT.operation(operation).orElseThrow()).toString();
+    return MessageValidator.DEFAULT
+        .enforcementOf(CONTRACT.operation(operation).orElseThrow())
+        .problems()
+        .toString();
   }
 }

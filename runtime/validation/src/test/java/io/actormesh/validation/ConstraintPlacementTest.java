@@ -33,7 +33,7 @@ class ConstraintPlacementTest {
   @MethodSource("operations")
   void constraintIsEnforcedOrReportedAndValidMessagePasses(Operation<Command> operation) {
     Case row = operation.messageType().getAnnotation(Case.class);
-    MessageValidator.Enforcement enforcement = MessageValidator.of(operation).orElseThrow();
+    MessageValidator.Enforcement enforcement = MessageValidator.DEFAULT.enforcementOf(operation);
 
     assertThat(violations(operation, row.valid())).isNull();
     if (row.error().isEmpty()) {
@@ -57,8 +57,9 @@ class ConstraintPlacementTest {
     Command message =
         JSON.read(operation, operation.streamsArgument() ? new byte[0] : json, Map.of());
     String violations =
-        MessageValidator.of(operation)
-            .flatMap(MessageValidator.Enforcement::message)
+        MessageValidator.DEFAULT
+            .enforcementOf(operation)
+            .message()
             .map(check -> check.violations(message))
             .orElse(null);
     if (violations != null || !operation.streamsArgument()) {

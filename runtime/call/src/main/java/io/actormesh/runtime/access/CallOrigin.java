@@ -1,6 +1,7 @@
 package io.actormesh.runtime.access;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.link.CallingNode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public record CallOrigin(
    */
   public static CallOrigin of(CallingNode self, String owner, @Nullable CallContext context) {
     String caller =
-        context == null
+        context == null || OutsideRequest.isOutside(context)
             ? owner
             : context.service().isEmpty() ? context.caller() : context.service();
     return new CallOrigin(

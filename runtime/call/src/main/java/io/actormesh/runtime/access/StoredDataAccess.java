@@ -1,8 +1,8 @@
 package io.actormesh.runtime.access;
 
 import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.AccessPolicy;
@@ -39,7 +39,7 @@ public final class StoredDataAccess {
    */
   public Supplier<CallOrigin> origin(String owner, @Nullable CallContext parent) {
     return () ->
-        CallOrigin.of(gate.self(), owner, parent == null ? AmbientContext.current() : parent);
+        CallOrigin.of(gate.self(), owner, parent == null ? Framework.currentContext() : parent);
   }
 
   /**

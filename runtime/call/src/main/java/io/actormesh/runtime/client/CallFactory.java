@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.call.InheritedValues;
@@ -12,6 +13,7 @@ import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.MessageFingerprint;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,7 +44,7 @@ final class CallFactory<C> {
       ClientEnvironment environment) {
     this.contract = contract;
     this.targets = targets;
-    this.validation = new CallValidation<>(contract);
+    this.validation = new CallValidation<>(contract, environment.encoding().validator());
     this.policy = policy;
     this.environment = environment;
     this.resolver = new CallSettingsResolver(environment);
@@ -106,6 +108,10 @@ final class CallFactory<C> {
       environment.observation().lostContexts().check(source.owner(), target.path());
     }
     InheritedValues inherited = parent == null ? InheritedValues.NONE : parent.inherited();
+    if (parent != null && !Objects.equals(parent.identity(), settings.identity())) {
+      // The authorities belong to the parent's user.
+      inherited = inherited.withAuthorities(Authorities.NONE);
+    }
     call.given = call.given.withInherited(inherited.withRequestId(options.requestId()));
     Priority rulePriority = call.service.traffic().priority(call);
     if (rulePriority != null) {

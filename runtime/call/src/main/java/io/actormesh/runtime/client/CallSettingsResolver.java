@@ -5,6 +5,8 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
+import io.actormesh.runtime.context.Framework;
+import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.tracing.Tracing;
@@ -25,13 +27,14 @@ final class CallSettingsResolver {
       OperationPolicy operationPolicy,
       CallDefaults source,
       CallOptions options) {
-    CallContext context = source.context() == null ? AmbientContext.current() : source.context();
+    CallContext context = parent(source, options);
     RequestScope request = RequestScope.of(context);
+    CallContext parentCall = context == null || OutsideRequest.isOutside(context) ? null : context;
     // Without a priority from the HTTP client, the operation's priority applies.
-    CallContext prioritySource = request == null || request.hasPriority() ? context : null;
+    CallContext prioritySource = request == null || request.hasPriority() ? parentCall : null;
     long now = environment.node().timers().nowNanos();
     return new CallSettings(
-        caller(context, source, options),
+        caller(parentCall, source, options),
         priority(prioritySource, source, options, operationPolicy),
         now,
         deadline(now, context, source, options, operationPolicy),
@@ -45,6 +48,15 @@ final class CallSettingsResolver {
         context,
         service,
         operationPolicy);
+  }
+
+  private static @Nullable CallContext parent(CallDefaults source, CallOptions options) {
+    if (source.context() != null) {
+      return source.context();
+    }
+    // The ingress and reminders name their caller. A user that their threads have inherited from
+    // the framework must not apply to them.
+    return options.caller() == null ? Framework.currentContext() : AmbientContext.current();
   }
 
   private String caller(@Nullable CallContext context, CallDefaults source, CallOptions options) {

@@ -22,14 +22,11 @@ final class CallValidation<C> {
   private final Map<Operation<C>, MessageValidator.Check> messages = new HashMap<>();
   private final Map<Operation<C>, MessageValidator.Check> elements = new HashMap<>();
 
-  CallValidation(ServiceContract<C> contract) {
+  CallValidation(ServiceContract<C> contract, MessageValidator validator) {
     for (Operation<C> operation : contract.operations()) {
-      MessageValidator.of(operation)
-          .ifPresent(
-              enforcement -> {
-                enforcement.message().ifPresent(check -> messages.put(operation, check));
-                enforcement.element().ifPresent(check -> elements.put(operation, check));
-              });
+      MessageValidator.Enforcement enforcement = validator.enforcementOf(operation);
+      enforcement.message().ifPresent(check -> messages.put(operation, check));
+      enforcement.element().ifPresent(check -> elements.put(operation, check));
     }
   }
 

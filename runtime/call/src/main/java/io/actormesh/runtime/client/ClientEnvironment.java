@@ -4,6 +4,7 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.OverloadPropagation;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.context.LostContexts;
 import io.actormesh.runtime.link.Link;
@@ -94,13 +95,15 @@ public record ClientEnvironment(
    * @param codecs returns the codec with the given name
    * @param placeholder the reply ref that is passed to message factories
    * @param encodesLocalCalls whether a local call fails like a remote one if it cannot be encoded
+   * @param validator the enforcement of the constraints of messages
    */
   public record Encoding(
       Function<String, PayloadCodec> codecs,
       ByteBufAllocator buffers,
       ClientStreams streams,
       ActorRef<?> placeholder,
-      boolean encodesLocalCalls) {
+      boolean encodesLocalCalls,
+      MessageValidator validator) {
 
     /** Creates the dependencies of a node that does not encode local calls. */
     public Encoding(
@@ -108,7 +111,7 @@ public record ClientEnvironment(
         ByteBufAllocator buffers,
         ClientStreams streams,
         ActorRef<?> placeholder) {
-      this(codecs, buffers, streams, placeholder, false);
+      this(codecs, buffers, streams, placeholder, false, MessageValidator.DEFAULT);
     }
   }
 

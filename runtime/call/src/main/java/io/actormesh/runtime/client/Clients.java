@@ -11,6 +11,7 @@ import io.actormesh.runtime.client.diagnostics.RecentFailures;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.client.mirror.MirrorStats;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.policy.PublishedPolicy;
@@ -259,6 +260,11 @@ public final class Clients implements AutoCloseable {
 
   private BudgetSettings budgetSettings(String service) {
     return environment.routing().policies().of(service).current().retryBudget();
+  }
+
+  /** Returns the enforcement of the constraints of messages on this node. */
+  public MessageValidator validator() {
+    return environment.encoding().validator();
   }
 
   public Hedging hedging() {

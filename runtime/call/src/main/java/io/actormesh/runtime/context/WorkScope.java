@@ -18,7 +18,7 @@ public final class WorkScope implements AmbientContext.Guard {
   public static final WorkScope NONE = new WorkScope(null, null, false, false, true);
 
   /** The distance of a deadline that no longer applies, about 70 years. */
-  private static final long NO_DEADLINE_NANOS = Long.MAX_VALUE / 4;
+  static final long NO_DEADLINE_NANOS = Long.MAX_VALUE / 4;
 
   private final @Nullable RequestOrigin origin;
   private final @Nullable String service;
@@ -39,9 +39,11 @@ public final class WorkScope implements AmbientContext.Guard {
     this.mayRunOthers = mayRunOthers;
     this.logsRequest = logsRequest;
     CallContext context = origin == null ? null : origin.context();
+    // The framework owns the MDC of its threads, on which a callback may run.
+    CallContext logged = context == null || OutsideRequest.isOutside(context) ? null : context;
     this.frame =
         new AmbientContext.Frame(
-            context, this, context == null || logsRequest ? context : anonymous(context));
+            context, this, logged == null || logsRequest ? logged : anonymous(logged));
   }
 
   /**
@@ -85,7 +87,8 @@ public final class WorkScope implements AmbientContext.Guard {
   private static WorkScope capture(boolean verify) {
     CallContext context = AmbientContext.unguarded();
     if (context == null) {
-      return NONE;
+      OutsideRequest request = verify ? null : Framework.outsideRequest();
+      return request == null ? NONE : continuing(request);
     }
     if (!(AmbientContext.guard() instanceof WorkScope scope && scope.owns(context))) {
       return verify ? NONE : continuing(() -> context);
@@ -111,14 +114,19 @@ public final class WorkScope implements AmbientContext.Guard {
     return origin == null ? service : origin.context().service();
   }
 
-  /** Runs a task with this scope's context, MDC entries and span, and returns its result. */
+  /** Runs a task with this scope's context, user, MDC entries and span, and returns its result. */
   public <R extends @Nullable Object> R call(Supplier<R> task) {
+    Framework framework = Framework.installed();
+    Runnable unbind = framework == null ? null : framework.bind(origin);
     AmbientContext.Frame outer = AmbientContext.swap(frame);
     try {
       MeshSpan span = origin == null || !logsRequest ? null : origin.span();
       return span == null ? ScopeStack.enter(task) : span.runInScope(() -> ScopeStack.enter(task));
     } finally {
       var unused = AmbientContext.swap(outer);
+      if (unbind != null) {
+        unbind.run();
+      }
     }
   }
 

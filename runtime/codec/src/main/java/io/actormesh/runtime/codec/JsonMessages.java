@@ -32,6 +32,8 @@ public final class JsonMessages {
   private final Map<Operation<?>, JsonCodecs> codecsByOperation = new ConcurrentHashMap<>();
   private final Map<Shape, JacksonValue> codecsByShape = new ConcurrentHashMap<>();
 
+  private final MessageValidator validator;
+
   private record JsonCodecs(
       JsonObject message,
       JsonBody body,
@@ -42,7 +44,14 @@ public final class JsonMessages {
       MessageValidator.Check elementCheck) {}
 
   /** Creates an instance. The codecs of each operation are built on first use. */
-  public JsonMessages() {}
+  public JsonMessages() {
+    this(MessageValidator.DEFAULT);
+  }
+
+  /** Creates an instance that checks the elements of streams with the given validator. */
+  public JsonMessages(MessageValidator validator) {
+    this.validator = validator;
+  }
 
   /**
    * Reads a message and leaves its reply ref null. Use {@link Operation#withReplyTo} to set the
@@ -220,12 +229,10 @@ public final class JsonMessages {
 
   private JsonCodecs codecsFor(Operation<?> operation) {
     JsonCodecs codecs = codecsByOperation.get(operation);
-    return codecs != null
-        ? codecs
-        : codecsByOperation.computeIfAbsent(operation, JsonMessages::build);
+    return codecs != null ? codecs : codecsByOperation.computeIfAbsent(operation, this::build);
   }
 
-  private static JsonCodecs build(Operation<?> operation) {
+  private JsonCodecs build(Operation<?> operation) {
     JsonValues requests = new JsonValues(JsonTarget.REQUEST);
     JsonValues replies = new JsonValues(JsonTarget.REPLY);
     JsonObject message = requests.message(operation.message());
@@ -236,7 +243,7 @@ public final class JsonMessages {
         operation.reply().map(replies::of).orElse(null),
         operation.replyElement().map(replies::of).orElse(null),
         operation.argumentElement().map(requests::of).orElse(null),
-        MessageValidator.elementCheck(operation));
+        validator.elementCheck(operation));
   }
 
   private static <C> C create(

@@ -8,14 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The enforcement of the constraints of messages, which an optional module provides. */
 public interface MessageValidator {
 
-  Optional<MessageValidator> INSTALLED =
+  /** The validator of the optional module or, without it, one that enforces nothing. */
+  MessageValidator DEFAULT =
       ServiceLoader.load(MessageValidator.class, MessageValidator.class.getClassLoader())
-          .findFirst();
+          .findFirst()
+          .orElse(
+              operation ->
+                  new Enforcement(
+                      Optional.empty(),
+                      Optional.empty(),
+                      Map.of(),
+                      DeclaredConstraints.withoutProvider(operation)));
 
   /** The check of messages or stream elements. Thread-safe. */
   interface Check {
@@ -50,20 +59,13 @@ public interface MessageValidator {
   /** Returns the validation of an operation. */
   Enforcement enforcementOf(Operation<?> operation);
 
-  /** Returns the validation of an operation, or empty if the module is absent. */
-  static Optional<Enforcement> of(Operation<?> operation) {
-    return INSTALLED.map(validator -> validator.enforcementOf(operation));
-  }
-
   /** Returns the check of an operation's stream elements, which may accept every element. */
-  static Check elementCheck(Operation<?> operation) {
-    return of(operation).flatMap(Enforcement::element).orElse(any -> null);
+  default Check elementCheck(Operation<?> operation) {
+    return enforcementOf(operation).element().orElse(any -> null);
   }
 
-  /** Returns the constraints in the requests of an operation that this node does not enforce. */
-  static List<MappingProblem> problems(Operation<?> operation) {
-    return of(operation)
-        .map(Enforcement::problems)
-        .orElseGet(() -> DeclaredConstraints.withoutProvider(operation));
+  /** Returns a validator whose constraint validators a dependency injection container creates. */
+  default MessageValidator withFactory(Function<Class<?>, Object> factory) {
+    return this;
   }
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the name of the called service; empty at the edge of the mesh
  * @param operation the name of the called operation; empty at the edge of the mesh
- * @param caller the name of the calling service or node
+ * @param caller the name of the calling service or node; empty in the callbacks of a call that a
+ *     framework's thread has made, such as that of a Spring controller
  * @param priority the priority of the call under overload
  * @param deadlineNanos the time at which the caller stops waiting, according to this node's {@link
  *     Ticker}

@@ -9,20 +9,26 @@ import org.jspecify.annotations.Nullable;
  * create or copy a {@link CallContext}.
  *
  * @param requestId the ID of the HTTP or gRPC request that led to the call
+ * @param authorities the authorities of the call's identity
  * @hidden
  */
 @ApiStatus.Internal
-public record InheritedValues(@Nullable String requestId) {
+public record InheritedValues(@Nullable String requestId, Authorities authorities) {
 
-  public static final InheritedValues NONE = new InheritedValues(null);
+  public static final InheritedValues NONE = new InheritedValues(null, Authorities.NONE);
 
   /** Returns whether all values are absent. */
   public boolean isEmpty() {
-    return requestId == null;
+    return requestId == null && authorities.isEmpty();
   }
 
   /** Returns a copy with the given request ID, or this object if the ID is null. */
   public InheritedValues withRequestId(@Nullable String id) {
-    return id == null ? this : new InheritedValues(id);
+    return id == null ? this : new InheritedValues(id, authorities);
+  }
+
+  /** Returns a copy with the given authorities, or this object if it already has them. */
+  public InheritedValues withAuthorities(Authorities granted) {
+    return granted.equals(authorities) ? this : new InheritedValues(requestId, granted);
   }
 }

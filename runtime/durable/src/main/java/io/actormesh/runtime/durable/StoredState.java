@@ -6,6 +6,7 @@ import io.actormesh.runtime.codec.RoundTripWarnings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
+import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.contract.ContractException;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.TypeConversion;
@@ -152,6 +153,17 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
   /** Returns whether the state is stored in an embedded database, which other nodes cannot read. */
   public boolean isNodeLocal(NodeSettings settings) {
     return store.isPresent() && settings.state().embedded();
+  }
+
+  /** Returns the location of the stored state, without credentials. */
+  public String describe(NodeSettings settings) {
+    if (store.isEmpty()) {
+      return types.isEmpty() ? "none" : JOURNAL_PLUGIN_KEY;
+    }
+    StateSettings state = settings.state();
+    return state.embedded()
+        ? "embedded H2 in " + state.directory().toAbsolutePath()
+        : state.toString();
   }
 
   /** Returns the settings of the persistence plugins, which are empty if there is no store. */

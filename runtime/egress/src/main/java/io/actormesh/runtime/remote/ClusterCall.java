@@ -1,5 +1,8 @@
 package io.actormesh.runtime.remote;
 
+import static java.util.Objects.requireNonNullElse;
+
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.InheritedValues;
@@ -90,11 +93,7 @@ public record ClusterCall(
             writeText(out, name);
             writeText(out, value);
           });
-      boolean fullBaggage = !values.baggage().isBasic();
-      writeInherited(out, values.inherited(), fullBaggage);
-      if (fullBaggage) {
-        FullBaggageFrame.writeBody(out, values.baggage());
-      }
+      writeOptionalFields(out);
       out.setInt(0, out.writerIndex() - Integer.BYTES);
       out.writeBytes(payload, payload.readerIndex(), payload.readableBytes());
       return ByteBufUtil.getBytes(out);
@@ -127,9 +126,15 @@ public record ClusterCall(
       for (int entries = in.readUnsignedByte(); entries > 0; entries--) {
         baggage = BasicBaggage.withReceived(baggage, readText(in), readText(in));
       }
-      InheritedValues inherited = readInherited(in);
+      InheritedValues inherited = InheritedValues.NONE;
+      if (in.isReadable()) {
+        inherited = inherited.withRequestId(CallValues.loggable(readText(in)));
+      }
       if (in.isReadable()) {
         baggage = FullBaggageFrame.read(in);
+      }
+      if (in.isReadable()) {
+        inherited = inherited.withAuthorities(new Authorities(readText(in)));
       }
       require(
           Stream.of(service, operation, codec).allMatch(TextRule.NAME::accepts),
@@ -151,20 +156,22 @@ public record ClusterCall(
   }
 
   /**
-   * Writes the inherited values. Fields are identified by their position, so an absent value may be
+   * Writes the last fields. They are identified by their position, so an absent value may be
    * omitted only if no other follows it.
    */
-  private static void writeInherited(ByteBuf out, InheritedValues inherited, boolean moreFields) {
-    if (inherited.requestId() != null) {
-      writeText(out, inherited.requestId());
-    } else if (moreFields) {
-      writeText(out, NO_REQUEST_ID);
+  private void writeOptionalFields(ByteBuf out) {
+    InheritedValues inherited = values.inherited();
+    boolean authorities = !inherited.authorities().isEmpty();
+    boolean fullBaggage = authorities || !values.baggage().isBasic();
+    if (fullBaggage || inherited.requestId() != null) {
+      writeText(out, requireNonNullElse(inherited.requestId(), NO_REQUEST_ID));
     }
-  }
-
-  private static InheritedValues readInherited(ByteBuf in) {
-    return InheritedValues.NONE.withRequestId(
-        in.isReadable() ? CallValues.loggable(readText(in)) : null);
+    if (fullBaggage) {
+      FullBaggageFrame.writeBody(out, values.baggage());
+    }
+    if (authorities) {
+      writeText(out, inherited.authorities().text());
+    }
   }
 
   private static void writeText(ByteBuf out, String text) {

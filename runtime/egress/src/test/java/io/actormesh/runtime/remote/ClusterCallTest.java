@@ -40,7 +40,14 @@ class ClusterCallTest {
             1,
             null,
             null,
-            CallValues.of(0, baggage, null, null, null, new InheritedValues(requestId), false));
+            CallValues.of(
+                0,
+                baggage,
+                null,
+                null,
+                null,
+                InheritedValues.NONE.withRequestId(requestId),
+                false));
 
     ByteBuf body = Unpooled.wrappedBuffer(call.encode(Unpooled.wrappedBuffer(new byte[] {7})));
 

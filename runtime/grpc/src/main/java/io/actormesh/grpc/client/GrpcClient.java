@@ -8,6 +8,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.external.call.ExternalRequest;
 import io.actormesh.runtime.external.http.ResponseStream;
@@ -172,7 +173,7 @@ public final class GrpcClient {
 
   private <R> Source<R, NotUsed> streamed(GrpcMethod<R> method, ExternalRequest request) {
     // The source runs on another thread, so the context of the current call is captured here.
-    CallContext parent = AmbientContext.current();
+    CallContext parent = Framework.currentContext();
     return Source.lazySource(
             () -> {
               CallContext previous = AmbientContext.enter(parent);

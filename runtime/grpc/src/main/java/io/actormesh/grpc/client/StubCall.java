@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.call.AmbientContext;
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.Framework;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
@@ -40,7 +41,7 @@ final class StubCall<Q, R> extends ClientCall<Q, R> {
   private final StubTransport transport;
   private final ActorSystem<?> system;
   private final Context context = Context.current();
-  private final @Nullable CallContext parent = AmbientContext.current();
+  private final @Nullable CallContext parent = Framework.currentContext();
   private final StubRequests requests = new StubRequests(() -> responses().onReady());
   private volatile @Nullable StubResponses<R> responses;
   private Map<String, List<String>> metadata = Map.of();

@@ -42,12 +42,16 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   private final MethodRoutes<C> routes;
   private final MessageValidator.Check elementCheck;
 
-  ContractMethod(ServiceSchema<C> service, MethodSchema<C> method, MethodRoutes<C> routes) {
+  ContractMethod(
+      ServiceSchema<C> service,
+      MethodSchema<C> method,
+      MethodRoutes<C> routes,
+      MessageValidator validator) {
     this.routes = routes;
     this.service = service;
     this.method = method;
     this.operation = method.operation();
-    this.elementCheck = MessageValidator.elementCheck(operation);
+    this.elementCheck = validator.elementCheck(operation);
   }
 
   @Override
@@ -117,11 +121,7 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
   }
 
   private void invoke(GrpcCall call, C message) {
-    CompletionStage<Object> reply =
-        call.context
-            .wiring()
-            .gateway()
-            .call(service.contract(), operation, message, call.request.callOptions());
+    CompletionStage<Object> reply = call.request.call(service.contract(), operation, message);
     if (operation.streamsReply()) {
       call.await(
           reply,

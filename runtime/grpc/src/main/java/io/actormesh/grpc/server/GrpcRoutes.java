@@ -71,7 +71,8 @@ final class GrpcRoutes implements RouteMatcher {
               operation.idempotent(),
               routes.errorStatus(),
               context.accessRules().ofAlias(alias, routes.guarded()),
-              new ContractMethod<>(schema, method, routes)));
+              new ContractMethod<>(
+                  schema, method, routes, context.wiring().gateway().validator())));
     }
     return schema;
   }

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
@@ -73,7 +72,7 @@ final class ApplicationRequestHandler {
                 exchange.identity,
                 baggage,
                 null,
-                InheritedValues.NONE.withRequestId(exchange.head.requestId())),
+                exchange.inherited()),
             priority != null,
             flow,
             awaited);

@@ -6,6 +6,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
@@ -156,6 +157,14 @@ public final class AttachedRequest {
     Duration left = exchange.remainingTime(timeout, wiring.ticker().nowNanos());
     Duration max = context.settings().requests().maxDeadline();
     return options(left != null && left.compareTo(max) > 0 ? max : left);
+  }
+
+  /** Calls a service on behalf of the client, with the {@link #callOptions}. */
+  public <C> CompletionStage<Object> call(
+      ServiceContract<C> contract, Operation<C> operation, C message) {
+    CallOptions options = callOptions();
+    return exchange.withAuthorities(
+        () -> context.wiring().gateway().call(contract, operation, message, options));
   }
 
   private CallOptions options(@Nullable Duration deadline) {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
@@ -44,6 +45,11 @@ public interface CallGateway {
    */
   <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options);
+
+  /** Returns the enforcement of the constraints of messages. */
+  default MessageValidator validator() {
+    return MessageValidator.DEFAULT;
+  }
 
   /** Returns whether this node is ready for traffic. Must not block. */
   default boolean isNodeReady() {

@@ -5,6 +5,7 @@ import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.Map;
@@ -22,6 +23,11 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
   public <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message, CallOptions options) {
     return clients.client(contract).call(operation, message, options);
+  }
+
+  @Override
+  public MessageValidator validator() {
+    return clients.validator();
   }
 
   @Override

@@ -359,7 +359,8 @@ final class IngressHandler {
     Optional<HttpHeader> explainHeader = exchange.request.getHeader(EXPLAIN_HEADER);
     return explainHeader.isPresent()
         ? explain(exchange, route, message, options, explainHeader.get().value())
-        : wiring.gateway().call(route.contract(), route.operation(), message, options);
+        : exchange.withAuthorities(
+            () -> wiring.gateway().call(route.contract(), route.operation(), message, options));
   }
 
   private CallOptions options(

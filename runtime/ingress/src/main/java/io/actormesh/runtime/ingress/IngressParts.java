@@ -76,7 +76,7 @@ final class IngressParts {
     streams = new OpenStreams(streamLimit, wiring.ticker());
     var routes = new RouteTable(services);
     authorization = IngressAuthorization.of(system, settings.security(), routes, wiring);
-    var messages = new RequestMessages(settings);
+    var messages = new RequestMessages(settings, wiring.gateway().validator());
     var completion = new RequestCompletion(limiter, wiring, messages, settings);
     var bodies = new RequestBody(settings, materializer(), bodyBudget, completion);
     var context =

@@ -9,6 +9,7 @@ import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
 import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
+import io.actormesh.runtime.ingress.openapi.ErrorStatuses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
@@ -213,7 +214,7 @@ public final class RequestCompletion {
     ProblemDetails problem = toProblem(exchange, cause);
     if (exchange.route != null) {
       if (problem.code() == FailureCode.REJECTED) {
-        problem = problem.status(exchange.route.response().errorStatus());
+        problem = problem.status(errorStatus(exchange.route.response().errorStatus(), cause));
       }
       problem = problem.target(exchange.route);
       // A client can safely repeat a request that has an idempotency key.
@@ -222,7 +223,7 @@ public final class RequestCompletion {
       }
     } else if (exchange.attached != null && !exchange.service().isEmpty()) {
       if (problem.code() == FailureCode.REJECTED) {
-        problem = problem.status(exchange.attached.errorStatus());
+        problem = problem.status(errorStatus(exchange.attached.errorStatus(), cause));
       }
       if (problem.service().isEmpty()) {
         problem = problem.target(exchange.service(), exchange.operation());
@@ -252,6 +253,11 @@ public final class RequestCompletion {
       exchange.grpcStatus = problem.grpcStatus();
     }
     return problem;
+  }
+
+  private static int errorStatus(int ofRoute, @Nullable Throwable rejection) {
+    Throwable declared = rejection == null ? null : rejection.getCause();
+    return declared == null ? ofRoute : ErrorStatuses.of(declared.getClass(), ofRoute);
   }
 
   private ProblemDetails toProblem(RequestExchange exchange, @Nullable Throwable failure) {

@@ -2,12 +2,17 @@ package io.actormesh.runtime.ingress;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.TraceContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.CallReport;
 import io.actormesh.runtime.client.limit.CallerBytes;
+import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -268,6 +274,27 @@ public final class RequestExchange implements Claimant {
         entityKey,
         idempotencyKey,
         head.requestId());
+  }
+
+  /** Returns the values that the request's calls inherit. */
+  InheritedValues inherited() {
+    return new InheritedValues(
+        head.requestId(), caller == null ? Authorities.NONE : caller.authorities());
+  }
+
+  /**
+   * Starts a call with the client's authorities, for which {@link CallOptions} has no component.
+   */
+  <T> T withAuthorities(Supplier<T> call) {
+    if (caller == null) {
+      return call.get();
+    }
+    CallContext outer = AmbientContext.enter(OutsideRequest.contextOf(identity, null, inherited()));
+    try {
+      return call.get();
+    } finally {
+      AmbientContext.leave(outer);
+    }
   }
 
   /** Returns the baggage of the request's calls. */

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.JsonMessages;
 import io.actormesh.runtime.codec.JsonProblem;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -27,10 +28,11 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class RequestMessages {
 
-  private final JsonMessages json = new JsonMessages();
+  private final JsonMessages json;
   private final RequestParameters requestParameters;
 
-  RequestMessages(IngressSettings settings) {
+  RequestMessages(IngressSettings settings, MessageValidator validator) {
+    this.json = new JsonMessages(validator);
     this.requestParameters = new RequestParameters(settings);
   }
 

@@ -62,9 +62,11 @@ public enum RefusalReason {
   /** The service's query timed out while it waited for a view to apply events. */
   VIEW_BEHIND(31, FailureCode.VIEW_BEHIND, Started.YES, false),
   /** The service's query of a view had an invalid cursor or page size. */
-  BAD_QUERY(32, FailureCode.BAD_REQUEST, Started.YES, false);
+  BAD_QUERY(32, FailureCode.BAD_REQUEST, Started.YES, false),
+  /** The application's security framework has denied the caller's user while the handler ran. */
+  DENIED(33, FailureCode.FORBIDDEN, Started.YES, false);
 
-  private static final RefusalReason[] BY_NUMBER = new RefusalReason[33];
+  private static final RefusalReason[] BY_NUMBER = new RefusalReason[34];
 
   static {
     for (RefusalReason reason : values()) {

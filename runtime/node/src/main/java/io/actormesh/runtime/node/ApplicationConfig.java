@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class ApplicationConfig {
   private Config settings = ConfigFactory.empty();
   private @Nullable Config complete;
   private ApplicationSystem system = ApplicationSystem.DEFAULT;
+  private @Nullable NodeContainer container;
 
   /** Returns the application's system name, guardian and setups. */
   ApplicationSystem system() {
@@ -64,6 +66,14 @@ final class ApplicationConfig {
 
   void setSystem(ApplicationSystem system) {
     this.system = system;
+  }
+
+  Optional<NodeContainer> container() {
+    return Optional.ofNullable(container);
+  }
+
+  void setContainer(NodeContainer container) {
+    this.container = container;
   }
 
   void add(Config config) {

@@ -57,7 +57,7 @@ record CallFeature(
     for (ServiceContract<?> contract : plan.contracts().values()) {
       selfCheck(contract, policies, findings);
       KeyFindings.check(contract, policies, findings);
-      checkConstraints(contract, findings);
+      checkConstraints(contract, plan.validator(), findings);
     }
     Set<String> known = new TreeSet<>(plan.contracts().keySet());
     known.addAll(ExternalSettings.configured(plan.application().getConfig("actormesh.external")));
@@ -135,9 +135,10 @@ record CallFeature(
     }
   }
 
-  private static void checkConstraints(ServiceContract<?> contract, Findings findings) {
+  private static void checkConstraints(
+      ServiceContract<?> contract, MessageValidator validator, Findings findings) {
     contract.operations().stream()
-        .flatMap(operation -> MessageValidator.problems(operation).stream())
+        .flatMap(operation -> validator.enforcementOf(operation).problems().stream())
         .distinct()
         .forEach(
             each ->

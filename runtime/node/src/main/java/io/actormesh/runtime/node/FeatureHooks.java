@@ -27,8 +27,8 @@ final class FeatureHooks {
     HOSTED,
     /** The guardian has started, and the ports for clients open. */
     OPENING,
-    /** The other nodes know that this node is ready. */
-    ANNOUNCED
+    /** The node can call its own services. */
+    CALLABLE
   }
 
   record Step(Phase phase, String name, Supplier<? extends CompletionStage<?>> action) {}

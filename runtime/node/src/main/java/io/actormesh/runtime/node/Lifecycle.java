@@ -107,6 +107,21 @@ final class Lifecycle {
     return true;
   }
 
+  /** Takes the first step of a drain, which the application completes with {@link #close}. */
+  void announceDrain() {
+    if (state.isReady() && state.drain() == Phase.READY) {
+      var unused = parts.membership().drain();
+    }
+  }
+
+  boolean wasStoppedByApplication() {
+    return state.isKilled()
+        || CoordinatedShutdown.get(parts.system())
+            .getShutdownReason()
+            .filter(Closed.CLOSED::equals)
+            .isPresent();
+  }
+
   CompletionStage<Done> drainAndStop() {
     return shutDown(Reason.DRAIN);
   }

@@ -289,6 +289,16 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
   }
 
   /**
+   * Returns the operations for a container such as Spring.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ManagedNode managed() {
+    return new ManagedNode(node);
+  }
+
+  /**
    * Returns the metrics of this node.
    *
    * @hidden

@@ -454,4 +454,32 @@ public final class MeshNodeBuilder {
   public boolean hasRoutes() {
     return !exposed.isEmpty() || !httpRoutes.isEmpty();
   }
+
+  /**
+   * Returns the contracts of the hosted and the exposed services.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<ServiceContract<?>> contracts() {
+    Map<String, ServiceContract<?>> contracts = new TreeMap<>();
+    hostings.forEach(hosting -> contracts.put(hosting.contract().name(), hosting.contract()));
+    // A lambda here would load the ingress classes, which may not be on the class path.
+    for (ExposedService<?> service : exposed) {
+      contracts.put(service.contract().name(), service.contract());
+    }
+    return List.copyOf(contracts.values());
+  }
+
+  /**
+   * Makes the node follow the lifecycle of a container.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @CanIgnoreReturnValue
+  public MeshNodeBuilder container(NodeContainer container) {
+    application.setContainer(container);
+    return this;
+  }
 }

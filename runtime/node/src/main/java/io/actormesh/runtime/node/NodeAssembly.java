@@ -21,6 +21,8 @@ final class NodeAssembly {
     this.parts = new NodeParts(plan, started);
     this.hooks = new FeatureHooks(started, parts.metrics().sources());
     Feature.all(parts).forEach(feature -> feature.install(hooks));
+    plan.container()
+        .ifPresent(container -> hooks.readiness("application", container::notReadyReason));
     this.registrations = new ConsulRegistrations(parts, plan.application().getConfig("actormesh"));
     this.lifecycle = new Lifecycle(parts, hooks, registrations);
     this.periodicTasks =

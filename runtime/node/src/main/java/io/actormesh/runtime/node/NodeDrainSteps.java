@@ -32,7 +32,21 @@ record NodeDrainSteps(NodeParts parts, FeatureHooks hooks, ConsulRegistrations r
 
   @Override
   public CompletionStage<?> terminateIngress(Duration timeout) {
-    return withIngress(ingress -> ingress.terminate(timeout));
+    CompletableFuture<Done> callers = new CompletableFuture<>();
+    parts
+        .plan()
+        .container()
+        .ifPresentOrElse(
+            container ->
+                container
+                    .stopCallers()
+                    .whenComplete((done, failure) -> callers.complete(Done.getInstance())),
+            () -> callers.complete(Done.getInstance()));
+    // A request that never ends must leave time for the handoffs.
+    return withIngress(ingress -> ingress.terminate(timeout))
+        .thenAcceptBoth(
+            parts.timers().completeOnTimeout(callers, Done.getInstance(), timeout.dividedBy(2)),
+            (closed, stopped) -> {});
   }
 
   @Override

@@ -178,7 +178,8 @@ final class NodeParts {
             new ClientStreams(
                 node.streams, PooledByteBufAllocator.DEFAULT, node.config.subscribeTimeout()),
             node.actors.ignoreRef(),
-            LocalSerialization.of(node.actors.settings().config()) == LocalSerialization.STRICT),
+            LocalSerialization.of(node.actors.settings().config()) == LocalSerialization.STRICT,
+            plan.validator()),
         new ClientEnvironment.Futures(
             node.callbacks.executor(),
             node.callbacks.completions(),

@@ -2,6 +2,7 @@ package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
@@ -22,6 +23,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the persistence configuration of the node's entities
  * @param consumers the declared consumers, including those of excluded services
  * @param views the declared views and the versions that they replace
+ * @param container the container in whose lifecycle the node runs, if any
  */
 record NodePlan(
     Config application,
@@ -59,6 +62,8 @@ record NodePlan(
     NodeTopics topics,
     List<View<?>> views,
     RemoteClusterPlan remoteClusters,
+    Optional<NodeContainer> container,
+    MessageValidator validator,
     Findings findings,
     @Nullable OpenTelemetry openTelemetry) {
 
@@ -150,6 +155,11 @@ record NodePlan(
             topics,
             views,
             remoteClusters,
+            applicationConfig.container(),
+            applicationConfig
+                .container()
+                .map(container -> MessageValidator.DEFAULT.withFactory(container::createValidator))
+                .orElse(MessageValidator.DEFAULT),
             findings,
             openTelemetry);
     Feature.validateAll(plan, findings);

@@ -12,9 +12,11 @@ import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -42,6 +44,8 @@ final class NodeStart {
   private final NodeParts node;
   private final StartedParts parts;
   private final StartWithoutLogging consoleFallback = StartWithoutLogging.create();
+  private final MeshNode meshNode;
+  private final AtomicBoolean callable = new AtomicBoolean();
   private volatile String currentStep = "";
   private volatile CompletionStage<Done> guardianEnded = new CompletableFuture<>();
 
@@ -49,6 +53,7 @@ final class NodeStart {
     this.assembly = assembly;
     this.node = assembly.parts();
     this.parts = parts;
+    this.meshNode = new MeshNode(assembly);
   }
 
   /**
@@ -111,10 +116,11 @@ final class NodeStart {
         .thenCompose(done -> runPhase(Phase.HOSTED))
         .thenCompose(done -> startGuardian())
         .thenCompose(done -> runPhase(Phase.OPENING))
+        .thenCompose(done -> awaitContainer())
         .thenCompose(done -> runStep("warm up", awaitWarmUp))
         .thenCompose(done -> runStep("verify the state database", this::awaitVerifiedDatabase))
         .thenCompose(done -> runStep("announce readiness", this::publishReady))
-        .thenCompose(done -> runPhase(Phase.ANNOUNCED))
+        .thenCompose(done -> enterCallablePhase())
         .thenApply(done -> becomeReady());
   }
 
@@ -193,13 +199,34 @@ final class NodeStart {
         .thenCompose(
             published -> {
               Guardian guardian =
-                  Guardian.start(node.system(), () -> factory.get().apply(new MeshNode(assembly)));
+                  Guardian.start(node.system(), () -> factory.get().apply(meshNode));
               guardianEnded = guardian.whenEnded();
               // Leave the guardian's thread, because the next steps must not delay its messages.
               return guardian
                   .whenStarted()
                   .thenApplyAsync(done -> done, node.system().executionContext());
             });
+  }
+
+  /** Hands the node to its container, if it has one, and waits until the container has started. */
+  private CompletionStage<?> awaitContainer() {
+    NodeContainer container = node.plan().container().orElse(null);
+    if (container == null) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+    // The container may call services while it starts, and so may those of the other nodes.
+    node.endpoints().useStartingNodes();
+    return node.hosting()
+        .awaitConfirmation()
+        .thenCompose(published -> enterCallablePhase())
+        .thenCompose(
+            done -> runStep("wait for the application", () -> container.onUsable(meshNode)));
+  }
+
+  private CompletionStage<?> enterCallablePhase() {
+    return callable.compareAndSet(false, true)
+        ? runPhase(Phase.CALLABLE)
+        : CompletableFuture.completedFuture(Done.getInstance());
   }
 
   /** Waits until the database is verified again, if it has been replaced during the startup. */
@@ -230,12 +257,14 @@ final class NodeStart {
     assembly.consulRegistrations().publish(http, assembly.admin()::notReadyReasons);
     node.controller().warmUp();
     LOG.info(
-        "Node {} is ready: cluster {}, link {}, http {}, admin {}",
+        "Node {} is ready: cluster {}, link {}, http {}, admin {}, profile {}, store {}",
         node.name(),
         node.id().address(),
         node.transport().boundPort(),
         http.isPresent() ? http.getAsInt() : "none",
-        assembly.admin().port());
+        assembly.admin().port(),
+        node.settings().profile().name().toLowerCase(Locale.ROOT),
+        node.plan().state().describe(node.settings()));
     return Done.getInstance();
   }
 
@@ -246,7 +275,7 @@ final class NodeStart {
         .ifPresent(
             verifier ->
                 verifier.whenRejected().thenAccept(assembly.lifecycle()::onDatabaseRejected));
-    return CompletableFuture.completedFuture(new MeshNode(assembly));
+    return CompletableFuture.completedFuture(meshNode);
   }
 
   private CompletionStage<MeshNode> onStartFailed(Throwable failure) {

@@ -33,6 +33,10 @@ final class NodeState {
     return current == Phase.DRAINING || current == Phase.KILLED;
   }
 
+  boolean isKilled() {
+    return phase.get() == Phase.KILLED;
+  }
+
   /** Returns a human-readable description of the current phase. */
   String describe() {
     Phase current = Objects.requireNonNull(phase.get());

@@ -35,8 +35,7 @@ record TopicFeature(
         plan.hostings());
     hooks.warnings("topics", topics::warnings);
     if (!topics.isEmpty()) {
-      // A node can call the topics that it hosts only after it has announced its readiness.
-      hooks.onStart(Phase.ANNOUNCED, "register the subscriptions", topics::start);
+      hooks.onStart(Phase.CALLABLE, "register the subscriptions", topics::start);
     }
   }
 }

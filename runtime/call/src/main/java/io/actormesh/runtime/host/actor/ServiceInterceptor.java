@@ -348,7 +348,18 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
     stage = stage.onWork();
     currentCall = call;
     instance.watchdog().onCallStarted(this, call);
-    Behavior<C> result = scopes.ofCall(call, phase).call(() -> target.apply(context, message));
+    Behavior<C> result;
+    try {
+      result = scopes.ofCall(call, phase).call(() -> target.apply(context, message));
+    } catch (RuntimeException thrown) {
+      // A user without permission must not be able to restart the actor and erase its state.
+      Refusal denied = RefusalMessages.denied(thrown);
+      if (denied == null) {
+        throw thrown;
+      }
+      var unused = failCurrentCall(denied);
+      return Behaviors.same();
+    }
     if (Behavior.isUnhandled(result)) {
       currentCall = null;
       call.fail(RefusalMessages.unhandled(call.operation()), Outcome.IGNORED);

@@ -37,7 +37,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
   boolean behindHotKey;
 
   private final int payloadBytes;
-  private final int baggageSize;
+  private final int contextSize;
   private @Nullable InboundLimitedCall limitedCall;
 
   /**
@@ -51,7 +51,9 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
     this.binding = binding;
     this.instance = instance;
     this.payloadBytes = inbound.payloadBytes();
-    this.baggageSize = inbound.values().baggage().size();
+    this.contextSize =
+        inbound.values().baggage().size()
+            + inbound.values().inherited().authorities().text().length();
     this.promised = binding.oneWay() && !instance.acceptsOnDelivery() && !ordered();
   }
 
@@ -88,7 +90,7 @@ abstract class AdmittedCall<C> extends QueuedWork implements Claimant {
 
   /** Returns the size that this call is charged in the memory budget. */
   long memoryBytes() {
-    return Math.max(MIN_MEMORY_BYTES, (long) inbound.messageBytes() + baggageSize);
+    return Math.max(MIN_MEMORY_BYTES, (long) inbound.messageBytes() + contextSize);
   }
 
   void releaseQueueCapacity() {

@@ -1,8 +1,11 @@
 package io.actormesh.runtime.host.refusal;
 
 import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.context.Framework;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
@@ -12,6 +15,7 @@ import io.actormesh.throttle.Decision.Reason;
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.share.SharedLimit;
 import org.apache.pekko.actor.ActorInitializationException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Factory methods for the rejections that the host sends, including their messages and retry hints.
@@ -257,7 +261,26 @@ public final class RefusalMessages {
     return Refusal.of(RefusalReason.STOPPED, "the actor stopped before it replied");
   }
 
+  /** Returns the failure for a denial by the application's framework, or null for other errors. */
+  public static @Nullable Refusal denied(Throwable error) {
+    Throwable cause = RelayedFailures.unwrap(error);
+    if (cause instanceof MeshFailure nested) {
+      // An access rule rejects a call before it starts. That concerns the calling service, so it
+      // is not passed on as a denial of the user.
+      return nested.code() == FailureCode.FORBIDDEN && nested.started() == Started.YES
+          ? new Refusal(RefusalReason.DENIED, nested.detail().message(), 0, true)
+          : null;
+    }
+    return Framework.isDenial(cause)
+        ? Refusal.of(RefusalReason.DENIED, "the service denied access: " + cause.getMessage())
+        : null;
+  }
+
   public static Refusal failed(Throwable cause) {
+    Refusal denied = denied(cause);
+    if (denied != null) {
+      return denied;
+    }
     // If the cause is a failed downstream call, upstream callers must not retry, so that retries do
     // not multiply across hops.
     boolean nested = StoreFailures.causes(cause).stream().anyMatch(MeshFailure.class::isInstance);

@@ -115,6 +115,10 @@ public final class RelayedFailures {
   }
 
   private static @Nullable Refusal ofErrorReply(Throwable error, boolean inDelivery) {
+    Refusal denied = RefusalMessages.denied(error);
+    if (denied != null) {
+      return denied;
+    }
     StatusError chosen = StatusError.of(error);
     if (chosen != null) {
       return chosen.status().isServerError() ? outage(chosen) : null;

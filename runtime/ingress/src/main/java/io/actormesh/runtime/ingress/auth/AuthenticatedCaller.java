@@ -1,6 +1,8 @@
 package io.actormesh.runtime.ingress.auth;
 
+import io.actormesh.runtime.call.Authorities;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The identity, roles and scopes of the caller of a request.
@@ -18,6 +20,16 @@ public record AuthenticatedCaller(String identity, Set<String> roles, Set<String
   public AuthenticatedCaller {
     roles = Set.copyOf(roles);
     scopes = Set.copyOf(scopes);
+  }
+
+  /** Returns the roles and scopes under the names that Spring Security gives them. */
+  public Authorities authorities() {
+    return roles.isEmpty() && scopes.isEmpty()
+        ? Authorities.NONE
+        : Authorities.of(
+            Stream.concat(
+                roles.stream().map(role -> role.startsWith("ROLE_") ? role : "ROLE_" + role),
+                scopes.stream().map(scope -> "SCOPE_" + scope)));
   }
 
   /** Returns whether the caller has an identity, as opposed to being anonymous. */

@@ -47,7 +47,7 @@ final class ObjectSchemas {
   void declare(List<Operation<?>> operations) {
     operations.forEach(reachable::add);
     operations.stream()
-        .flatMap(operation -> MessageValidator.of(operation).stream())
+        .map(MessageValidator.DEFAULT::enforcementOf)
         .forEach(enforcement -> enforcement.enforced().forEach(this::retainEnforced));
     reachable.inRequests().forEach(shape -> inRequests.add(shape.rawType()));
     reachable.inReplies().forEach(shape -> inReplies.add(shape.rawType()));

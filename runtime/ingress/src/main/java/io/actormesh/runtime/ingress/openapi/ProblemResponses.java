@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
@@ -62,6 +63,13 @@ final class ProblemResponses {
         int status =
             code == FailureCode.REJECTED ? route.response().errorStatus() : code.httpStatus();
         byStatus.computeIfAbsent(status, s -> new ArrayList<>()).add(code);
+      }
+    }
+    for (CompositeShape error : route.operation().errors().values()) {
+      int status = ErrorStatuses.of(error.rawType(), route.response().errorStatus());
+      List<FailureCode> codes = byStatus.computeIfAbsent(status, s -> new ArrayList<>());
+      if (!codes.contains(FailureCode.REJECTED)) {
+        codes.add(FailureCode.REJECTED);
       }
     }
     if (!route.operation().idempotent()) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link.frame;
 
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.link.CallValues;
@@ -47,6 +48,12 @@ public final class CallValueFrames {
       FrameFields.writeText(out, requestId);
       writer.end(out, start);
     }
+    Authorities authorities = values.inherited().authorities();
+    if (!authorities.isEmpty()) {
+      int start = writer.begin(out, FrameType.AUTHORITIES, FrameType.OPTIONAL);
+      FrameFields.writeText(out, authorities.text());
+      writer.end(out, start);
+    }
     if (values.ordered()) {
       writer.end(out, writer.begin(out, FrameType.ORDERED, FrameType.OPTIONAL));
     }
@@ -64,12 +71,22 @@ public final class CallValueFrames {
       case FrameType.DELIVERY -> delivery = DeliveryFrame.read(body);
       case FrameType.REQUEST_ID ->
           inherited = inherited.withRequestId(CallValues.loggable(FrameFields.readText(body)));
+      case FrameType.AUTHORITIES -> inherited = inherited.withAuthorities(readAuthorities(body));
       case FrameType.ORDERED -> ordered = true;
       default -> {
         return false;
       }
     }
     return true;
+  }
+
+  private static Authorities readAuthorities(ByteBuf body) {
+    try {
+      return new Authorities(FrameFields.readText(body));
+    } catch (IllegalArgumentException tooLong) {
+      throw new LinkProtocolException(
+          CloseReason.PROTOCOL_ERROR, String.valueOf(tooLong.getMessage()));
+    }
   }
 
   /**

@@ -91,6 +91,9 @@ public final class FrameType {
   /** Carries baggage that does not fit into a BAGGAGE frame. Always optional. */
   public static final int FULL_BAGGAGE = 24;
 
+  /** Carries the authorities of the identity of the next CALL frame. Always optional. */
+  public static final int AUTHORITIES = 25;
+
   /** Grants credits for more elements and bytes of a stream. Sent by the stream's reader. */
   public static final int STREAM_DEMAND = 32;
 
