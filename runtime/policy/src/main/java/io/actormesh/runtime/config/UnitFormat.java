@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -64,12 +65,27 @@ public final class UnitFormat {
     if (value.valueType() != ConfigValueType.STRING || text(value).matches("[-+]?[0-9.]+")) {
       return Optional.empty();
     }
+    Optional<Duration> iso = isoDuration(text(value));
+    if (iso.isPresent()) {
+      return iso;
+    }
     try {
       return Optional.of(wrapped(value).getDuration("v"));
     } catch (ConfigException invalid) {
       // Also accept units that HOCON lacks, such as "1 min". A value with a comma, such as "1,5 s",
       // is rejected because its meaning depends on the locale.
       return text(value).contains(",") ? Optional.empty() : UnitSuggestion.duration(text(value));
+    }
+  }
+
+  /** Parses an ISO 8601 duration, such as {@code PT10S}, which Spring users write. */
+  public static Optional<Duration> isoDuration(String text) {
+    try {
+      return text.regionMatches(true, 0, "P", 0, 1)
+          ? Optional.of(Duration.parse(text))
+          : Optional.empty();
+    } catch (DateTimeParseException invalid) {
+      return Optional.empty();
     }
   }
 
