@@ -8,6 +8,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.external.ExternalClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.view.View;
@@ -57,7 +58,7 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
   private final ServiceStubs stubs = new ServiceStubs();
   private volatile boolean closed;
 
-  private MeshCluster(Spec spec) {
+  MeshCluster(Spec spec) {
     this.spec = spec;
   }
 
@@ -450,7 +451,11 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
             .toList());
   }
 
-  private void onStarted(int index, MeshNode node) {
+  void prepare(MeshNodeBuilder node, int index) {
+    spec.prepare(node, index, stubs, clock);
+  }
+
+  void onStarted(int index, MeshNode node) {
     nodesByIndex.put(index, node);
     if (closed) {
       var unused = node.kill();

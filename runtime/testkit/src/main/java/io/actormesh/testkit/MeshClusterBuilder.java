@@ -98,18 +98,24 @@ public final class MeshClusterBuilder {
     CompletionStage<MeshNode> start(
         int index, List<String> seeds, ServiceStubs stubs, ApplicationClock clock) {
       try {
-        MeshNodeBuilder node = MeshNode.builder().setup(new FaultSetup(faults)).setup(clock);
+        MeshNodeBuilder node = MeshNode.builder();
         setup.describe(node, index);
-        node.setup(stubs.setup());
-        NodeThreads.remove(threadsName(index));
-        return node.config(config.withValue(PausableDispatcher.NODE, threads(index)))
-            .environment(variables(index, seeds))
-            .startAsync();
+        prepare(node, index, stubs, clock);
+        return node.environment(variables(index, seeds)).startAsync();
       } catch (RuntimeException failure) {
         // Return a failed future instead of throwing, because the caller must still wait for other
         // nodes that may already be starting.
         return CompletableFuture.failedFuture(failure);
       }
+    }
+
+    /** Adds the configuration and the setups of the test kit to a node's declarations. */
+    void prepare(MeshNodeBuilder node, int index, ServiceStubs stubs, ApplicationClock clock) {
+      NodeThreads.remove(threadsName(index));
+      node.setup(new FaultSetup(faults))
+          .setup(clock)
+          .setup(stubs.setup())
+          .config(config.withValue(PausableDispatcher.NODE, threads(index)));
     }
 
     private ConfigValue threads(int index) {

@@ -37,6 +37,12 @@ final class TestNodeConfig {
         # The test's JVM outlives many meshes.
         coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
         log-dead-letters = off
+      }
+      """;
+
+  private static final String FAULT_INJECTION =
+      """
+      pekko {
         # Lets a test partition the network.
         remote.artery.advanced.test-mode = on
         # Lets a test pause a node.
@@ -63,12 +69,17 @@ final class TestNodeConfig {
     return "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1";
   }
 
+  /** Adds the settings with which a test can pause a node and partition the network. */
+  static Config withFaultInjection(Config config) {
+    return ConfigFactory.parseString(FAULT_INJECTION).withFallback(config);
+  }
+
   /** Returns the complete configuration for the nodes of the mesh with the given name. */
   static Config of(String name, String overrides) {
     return ConfigFactory.parseString(overrides)
         .withFallback(ConfigFactory.parseString("actormesh.cluster.name = \"" + name + "\""))
         .withFallback(ConfigFactory.parseString("actormesh.state.url = \"" + stateUrl(name) + "\""))
-        .withFallback(ConfigFactory.parseString(DEFAULTS))
+        .withFallback(withFaultInjection(ConfigFactory.parseString(DEFAULTS)))
         .withFallback(ConfigFactory.load())
         .resolve();
   }
