@@ -213,7 +213,7 @@ final class ConsumerTables {
   }
 
   private String script() {
-    return "the script printed by 'java -cp <your application> io.actormesh.state.PrintTables "
+    return "the script printed by 'meshctl tables <your jar> "
         + database.name().toLowerCase(Locale.ROOT)
         + " consumers'";
   }

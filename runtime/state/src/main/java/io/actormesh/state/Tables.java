@@ -119,8 +119,7 @@ final class Tables {
               + settings
               + " has no table "
               + table
-              + ". Create the tables with the script printed by 'java -cp <your application>"
-              + " io.actormesh.state.PrintTables "
+              + ". Create the tables with the script printed by 'meshctl tables <your jar> "
               + database.name().toLowerCase(Locale.ROOT)
               + "'"
               + (database.plainScript() ? ", or set actormesh.state.create-tables = on" : ""));

@@ -81,7 +81,7 @@ class ConsumerMigrationTest {
       assertThat(db.store().cleanUp()).isFalse();
       assertThatThrownBy(() -> db.store().register(registration))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContainingAll("PrintTables", "consumers", "create-tables");
+          .hasMessageContainingAll("meshctl tables", "consumers", "create-tables");
 
       String script = PrintTables.script(database.name(), "consumers");
       Sql.execute(url, PrintTables.script(database.name(), "idempotency-keys"));
@@ -221,7 +221,7 @@ class ConsumerMigrationTest {
       ConsumerTables tables = new ConsumerTables(Database.POSTGRESQL, journal, settings);
       assertThatThrownBy(() -> tables.ensure(app))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContainingAll("As the owner of the journal table", "PrintTables");
+          .hasMessageContainingAll("As the owner of the journal table", "meshctl tables");
       assertThat(Jdbc.strings(app, triggers)).isEmpty();
 
       RegisteredConsumer consumer = db.register("mail", CARTS, false);

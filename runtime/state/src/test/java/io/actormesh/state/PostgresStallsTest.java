@@ -151,7 +151,7 @@ class PostgresStallsTest {
         Supplier<CompletionStage<?>> pause =
             () -> mesh.node(0).consumers().change("audit", ConsumerChange.PAUSE, "", 0);
         assertThat(Stages.cause(pause.get()))
-            .hasMessageContaining("PrintTables postgresql consumers");
+            .hasMessageContaining("meshctl tables <your jar> postgresql consumers");
         database.execute(PrintTables.script("postgresql", "consumers"));
         get(pause.get());
         assertThat(check(mesh)).doesNotContain("GRANT", "old transaction");

@@ -24,6 +24,7 @@ final class Commands {
         .addSubcommand(policies(context))
         .addSubcommand(new DrainCommand(context))
         .addSubcommand(new WeightCommand(context))
+        .addSubcommand(new TablesCommand(context))
         .addSubcommand(new CompletionCommand(context));
   }
 
