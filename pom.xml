@@ -59,6 +59,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot-health.version>4.0.10</spring-boot-health.version>
     <spring.version>6.2.19</spring.version>
+    <spring-security.version>6.5.11</spring-security.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>

@@ -1,44 +1,117 @@
 package io.actormesh.spring.autoconfigure;
 
+import com.typesafe.config.Config;
+import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.telemetry.prometheus.MicrometerBridge;
+import io.actormesh.runtime.time.Timers;
 import io.actormesh.spring.MeshNodeCustomizer;
+import io.actormesh.spring.request.ReactiveRequests;
+import io.actormesh.spring.request.SpringFramework;
+import io.actormesh.spring.settings.ApplicationDatabase;
+import io.actormesh.spring.settings.SpringSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.context.annotation.Primary;
 
 /** The node, its clients, and its integration with Actuator and Spring's web servers. */
 @AutoConfiguration
+@Import(MeshWebAutoConfiguration.class)
 public final class MeshAutoConfiguration {
 
-  /**
-   * Starts the node. Spring closes it, and thereby drains it, after the web server and the beans
-   * that use it, and before the beans that the customizers use.
-   */
+  private static final Logger LOG = LoggerFactory.getLogger(MeshAutoConfiguration.class);
+
+  /** Starts the node, which {@link NodeLifecycle} later makes ready and drains. */
   @Bean
+  @Primary
   @Lazy(false)
   @ConditionalOnMissingBean
-  MeshNode meshNode(ConfigurableEnvironment environment, List<MeshNodeCustomizer> customizers) {
+  @DependsOnDatabaseInitialization
+  MeshNode meshNode(
+      ConfigurableApplicationContext context,
+      List<MeshNodeCustomizer> customizers,
+      SpringContainer container,
+      SpringFramework framework,
+      ObjectProvider<NodeLauncher> launchers) {
+    Framework.install(framework);
+    DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+    Consumer<MeshNodeBuilder> declarations =
+        node -> customizers.forEach(each -> each.customize(node));
     MeshNodeBuilder builder = MeshNode.builder();
-    customizers.forEach(each -> each.customize(builder));
-    return builder.config(new SpringSettings(environment).load(builder.hasRoutes())).start();
+    declarations.accept(builder);
+    ClientBeans.define(beans, builder.contracts());
+
+    NodeLauncher launcher = launchers.getIfAvailable(() -> new NodeLauncher() {});
+    Config config =
+        new SpringSettings(context.getEnvironment(), builder.contracts()).load(builder.hasRoutes());
+    launcher.configure(
+        builder, ApplicationDatabase.resolve(launcher.adjust(config), beans), declarations);
+    return container.start(builder);
   }
 
   @Bean
-  static BeanFactoryPostProcessor meshClients() {
+  static BeanDefinitionRegistryPostProcessor meshClients() {
     return new ClientBeans();
+  }
+
+  @Bean
+  NodeCallers meshCallers(ConfigurableApplicationContext context) {
+    return new NodeCallers(context);
+  }
+
+  @Bean
+  SpringContainer meshContainer(ConfigurableApplicationContext context, NodeCallers callers) {
+    return new SpringContainer(context.getBeanFactory(), callers);
+  }
+
+  @Bean
+  SpringFramework meshFramework(BeanFactory beans) {
+    return new SpringFramework(beans);
+  }
+
+  @Bean(NodeLifecycle.BEAN_NAME)
+  @Lazy(false)
+  NodeLifecycle meshLifecycle(
+      ConfigurableApplicationContext context,
+      MeshNode node,
+      SpringContainer container,
+      NodeCallers callers) {
+    return new NodeLifecycle(context, node, container, callers, Timers.system());
+  }
+
+  /**
+   * Completes the integration when all beans exist, also for a node that the application defines.
+   */
+  @Bean
+  @Lazy(false)
+  SmartInitializingSingleton meshIntegration(
+      ConfigurableApplicationContext context, MeshNode node, SpringFramework framework) {
+    return () -> {
+      framework.onBeansCreated(node.managed(), context.getBeanFactory());
+      Framework.install(framework);
+      new StartupReport(context, node.managed()).warnings().forEach(LOG::warn);
+    };
   }
 
   /**
@@ -54,12 +127,12 @@ public final class MeshAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = "org.springframework.http.ProblemDetail")
-  @ConditionalOnWebApplication
-  static class Web {
+  @ConditionalOnClass(name = "io.micrometer.context.ContextRegistry")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  static class Reactive {
     @Bean
-    MeshFailureAdvice meshFailureAdvice() {
-      return new MeshFailureAdvice();
+    ReactiveRequests meshReactiveRequests(ObjectProvider<MeshNode> node) {
+      return new ReactiveRequests(() -> node.getObject().managed());
     }
   }
 

@@ -1,13 +1,16 @@
 package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.grpc.StatusError;
+import io.actormesh.spring.request.ResponseStatuses;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** Gives a failed call in a controller the HTTP status that the ingress would send. */
@@ -22,7 +25,13 @@ public final class MeshFailureAdvice {
     StatusError chosen = StatusError.of(failure);
     int status = chosen == null ? failure.code().httpStatus() : chosen.status().httpStatus();
     String message = chosen == null ? failure.detail().message() : chosen.description();
-    if (status == 500) {
+    Throwable declared = failure instanceof Rejected ? failure.getCause() : null;
+    ResponseStatus annotated =
+        declared == null ? null : ResponseStatuses.of(declared.getClass()).orElse(null);
+    if (annotated != null) {
+      status = annotated.code().value();
+      message = annotated.reason().isEmpty() ? message : annotated.reason();
+    } else if (status == 500) {
       LOG.warn("A call of a controller failed: {}", failure.getMessage());
     }
     ProblemDetail problem = ProblemDetail.forStatus(status);

@@ -1,0 +1,145 @@
+package io.actormesh.spring.request;
+
+import static java.util.Objects.requireNonNull;
+
+import io.actormesh.runtime.call.AmbientContext;
+import io.actormesh.runtime.call.Authorities;
+import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.context.OutsideRequest;
+import io.actormesh.runtime.context.RequestOrigin;
+import java.security.Principal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.AuthenticationCredentialsNotFoundException;
+import org.springframework.security.authentication.AuthenticationTrustResolver;
+import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
+import org.springframework.security.authentication.RememberMeAuthenticationToken;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+
+/** Converts between Spring Security's authentication and the user of a call. Thread-safe. */
+final class SpringSecurity implements SecurityIntegration {
+
+  /** Marks a remembered user, so that {@code isFullyAuthenticated()} is also false in a handler. */
+  private static final String REMEMBERED = "ACTORMESH_REMEMBER_ME";
+
+  private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
+
+  private final @Nullable SecurityContextHolderStrategy configured;
+
+  SpringSecurity(BeanFactory beans) {
+    this.configured = beans.getBeanProvider(SecurityContextHolderStrategy.class).getIfUnique();
+  }
+
+  private SecurityContextHolderStrategy holder() {
+    return configured == null ? SecurityContextHolder.getContextHolderStrategy() : configured;
+  }
+
+  @Override
+  public @Nullable Principal current() {
+    return holder().getContext().getAuthentication();
+  }
+
+  @Override
+  public @Nullable Authorities authoritiesOf(Principal principal) {
+    if (!(principal instanceof Authentication user)) {
+      return Authorities.NONE;
+    }
+    if (!user.isAuthenticated() || TRUST.isAnonymous(user)) {
+      return null;
+    }
+    return Authorities.of(
+        Stream.concat(
+            Stream.ofNullable(user.getAuthorities())
+                .flatMap(Collection::stream)
+                .map(GrantedAuthority::getAuthority)
+                .filter(Objects::nonNull),
+            TRUST.isRememberMe(user) ? Stream.of(REMEMBERED) : Stream.empty()));
+  }
+
+  @Override
+  public Runnable bind(@Nullable RequestOrigin origin) {
+    SecurityContextHolderStrategy holder = holder();
+    if (holder.getClass().getSimpleName().equals("GlobalSecurityContextHolderStrategy")) {
+      // All threads share one user, so concurrent handlers would see each other's callers.
+      return () -> {};
+    }
+    Supplier<SecurityContext> previous = holder.getDeferredContext();
+    holder.setDeferredContext(new HandlerContext(holder, origin));
+    return () -> holder.setDeferredContext(previous);
+  }
+
+  @Override
+  public boolean denies(Throwable error) {
+    return error instanceof AccessDeniedException
+        || error instanceof AuthenticationCredentialsNotFoundException;
+  }
+
+  /**
+   * The security context of one handler or callback. It is selected on each access, because a
+   * handler can run the messages of other users by unstashing them. Those see no user.
+   */
+  private static final class HandlerContext implements Supplier<SecurityContext> {
+
+    private final SecurityContextHolderStrategy holder;
+    private final @Nullable RequestOrigin origin;
+    private @Nullable SecurityContext ofUser;
+    private @Nullable SecurityContext withoutUser;
+
+    HandlerContext(SecurityContextHolderStrategy holder, @Nullable RequestOrigin origin) {
+      this.holder = holder;
+      this.origin = origin;
+    }
+
+    @Override
+    public SecurityContext get() {
+      if (origin == null || !isCurrentUser(origin.context())) {
+        if (withoutUser == null) {
+          withoutUser = holder.createEmptyContext();
+        }
+        return withoutUser;
+      }
+      if (ofUser == null) {
+        SecurityContext created = holder.createEmptyContext();
+        created.setAuthentication(authenticationOf(origin));
+        ofUser = created;
+      }
+      return ofUser;
+    }
+
+    private static boolean isCurrentUser(CallContext own) {
+      CallContext current = own.identity() == null ? null : AmbientContext.current();
+      return current != null
+          && Objects.equals(own.identity(), current.identity())
+          && own.inherited().equals(current.inherited());
+    }
+
+    private static Authentication authenticationOf(RequestOrigin origin) {
+      if (origin instanceof OutsideRequest request
+          && request.authentication() instanceof Authentication original) {
+        return original;
+      }
+      String name = requireNonNull(origin.context().identity());
+      List<String> names = new ArrayList<>(origin.context().inherited().authorities().names());
+      boolean remembered = names.remove(REMEMBERED);
+      List<GrantedAuthority> authorities =
+          AuthorityUtils.createAuthorityList(
+              names.stream().filter(each -> !each.isBlank()).toArray(String[]::new));
+      return remembered
+          ? new RememberMeAuthenticationToken(REMEMBERED, name, authorities)
+          : UsernamePasswordAuthenticationToken.authenticated(name, null, authorities);
+    }
+  }
+}

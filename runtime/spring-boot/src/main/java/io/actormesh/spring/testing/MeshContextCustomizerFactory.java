@@ -1,0 +1,56 @@
+package io.actormesh.spring.testing;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
+import org.springframework.util.ClassUtils;
+
+/** Isolates the node of every context that Spring's test framework creates. */
+public final class MeshContextCustomizerFactory implements ContextCustomizerFactory {
+
+  private static final ClassLoader LOADER = MeshContextCustomizerFactory.class.getClassLoader();
+
+  @Override
+  public ContextCustomizer createContextCustomizer(
+      Class<?> test, List<ContextConfigurationAttributes> attributes) {
+    return new Customizer(
+        ClassUtils.isPresent("org.springframework.boot.test.context.SpringBootTest", LOADER)
+            && usesDefinedPort(test));
+  }
+
+  private static boolean usesDefinedPort(Class<?> test) {
+    SpringBootTest annotation =
+        TestContextAnnotationUtils.findMergedAnnotation(test, SpringBootTest.class);
+    return annotation != null
+        && annotation.webEnvironment() == SpringBootTest.WebEnvironment.DEFINED_PORT;
+  }
+
+  /** A customizer, whose equality is part of the key under which Spring caches a context. */
+  private record Customizer(boolean keepPorts) implements ContextCustomizer {
+
+    @Override
+    public void customizeContext(
+        ConfigurableApplicationContext context, MergedContextConfiguration config) {
+      // Spring cannot generate code for these beans, and applies this customizer again at run time.
+      if (Boolean.getBoolean("spring.aot.processing")
+          || !(context.getBeanFactory() instanceof DefaultListableBeanFactory beans)) {
+        return;
+      }
+      TestSettings settings =
+          new TestSettings(keepPorts, requireNonNullElse(context.getClassLoader(), LOADER));
+      if (ClassUtils.isPresent("io.actormesh.testkit.ContainerMesh", LOADER)) {
+        TestKitLauncher.register(context, beans, settings);
+      } else {
+        beans.registerSingleton(IsolatedLauncher.BEAN_NAME, new IsolatedLauncher(settings));
+      }
+    }
+  }
+}
