@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A user application that runs in a separate JVM. Its node binds to free ports. */
 final class Application implements AutoCloseable {
@@ -37,20 +39,26 @@ final class Application implements AutoCloseable {
 
   /** Runs {@code java} with only the given port variables, each of which is set to 0. */
   static Application java(MavenProject project, List<String> ports, String... arguments) {
+    Map<String, String> variables =
+        ports.stream().collect(Collectors.toMap(port -> port, port -> "0"));
+    return java(project.file("application.log"), variables, List.of(arguments));
+  }
+
+  /**
+   * Runs {@code java} in the directory of its log, with only the given {@code MESH_*} variables.
+   */
+  static Application java(Path output, Map<String, String> variables, List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
-    command.addAll(List.of(arguments));
-    Path output = project.file("application.log");
+    command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
-            .directory(project.file("").toFile())
+            .directory(output.resolveSibling("").toFile())
             .redirectErrorStream(true)
             .redirectOutput(Redirect.to(output.toFile()));
     builder.environment().keySet().removeIf(name -> name.startsWith("MESH_"));
-    for (String port : ports) {
-      builder.environment().put(port, "0");
-    }
+    builder.environment().putAll(variables);
     try {
       return new Application(builder.start(), output);
     } catch (IOException e) {
@@ -79,6 +87,17 @@ final class Application implements AutoCloseable {
   /** Sends SIGTERM. */
   void terminate() {
     process.destroy();
+  }
+
+  /** Sends a signal, such as {@code STOP}. */
+  void signal(String name) throws IOException, InterruptedException {
+    assertThat(
+            new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor())
+        .isZero();
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
   }
 
   /** Waits for the process to exit and returns its exit code. */

@@ -36,9 +36,18 @@ final class MavenProject {
    * its POM with the version of this build.
    */
   static MavenProject copy(String name, Path directory) {
-    Path source = Path.of("src/test/projects", name);
+    return copy(Path.of("src/test/projects", name), directory)
+        .replace("pom.xml", "@actormesh.version@", BuiltRepository.version());
+  }
+
+  /** Copies a project without its build output. */
+  static MavenProject copy(Path source, Path directory) {
     try (Stream<Path> files = Files.walk(source)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file :
+          files
+              .filter(
+                  each -> Files.isRegularFile(each) && !each.startsWith(source.resolve("target")))
+              .toList()) {
         Path copy = directory.resolve(source.relativize(file).toString());
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
@@ -46,8 +55,7 @@ final class MavenProject {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new MavenProject(directory)
-        .replace("pom.xml", "@actormesh.version@", BuiltRepository.version());
+    return new MavenProject(directory);
   }
 
   /** Replaces text in a file of the project. Fails if the file does not contain the text. */

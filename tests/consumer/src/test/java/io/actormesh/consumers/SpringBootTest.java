@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,15 +59,18 @@ class SpringBootTest {
   @Test
   void pageMatchesProject() throws IOException {
     StringBuilder project = new StringBuilder();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/projects"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        project.append(Files.readString(file));
+    for (String folder : List.of("src/test/projects", "../../samples/spring-boot/src")) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          project.append(Files.readString(file));
+        }
       }
     }
     String text = project.toString().replace("@actormesh.version@", BuiltRepository.version());
     assertThat(PAGE.blocks())
         .filteredOn(block -> !block.contains(NEWER_LIBRARIES) && !block.contains(GRACEFUL))
-        .hasSize(5)
+        .filteredOn(block -> !block.startsWith("meshctl"))
+        .hasSize(9)
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 

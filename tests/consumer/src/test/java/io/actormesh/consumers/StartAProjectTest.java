@@ -79,8 +79,10 @@ class StartAProjectTest {
   }
 
   /** Returns the command that generates the project, without the commands that follow it. */
-  private String generateCommand() {
-    return page.block("archetype:generate -D").replaceFirst("(?s)\ncd .*", "");
+  static String generateCommand() {
+    return Page.of("start-a-project.md")
+        .block("archetype:generate -D")
+        .replaceFirst("(?s)\ncd .*", "");
   }
 
   /** Replaces the shade plugin in a POM with the given plugin. */

@@ -1,7 +1,6 @@
 package com.example.shop;
 
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.spring.MeshNodeCustomizer;
 import java.util.concurrent.CompletionStage;
 import org.springframework.boot.SpringApplication;
@@ -21,11 +20,6 @@ public class Shop {
   @Bean
   MeshNodeCustomizer services() {
     return node -> node.host(Greeter.CONTRACT, Greeter::create);
-  }
-
-  @Bean
-  ServiceContract<Greeter.Command> greeter() {
-    return Greeter.CONTRACT;
   }
 
   @RestController
