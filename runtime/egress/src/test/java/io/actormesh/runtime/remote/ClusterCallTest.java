@@ -3,6 +3,7 @@ package io.actormesh.runtime.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.router.HeaderDigest;
+import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
 import io.actormesh.runtime.call.Priority;
@@ -15,16 +16,14 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.NullSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the header of a call between clusters. */
 class ClusterCallTest {
 
   @ParameterizedTest
-  @NullSource
-  @ValueSource(strings = "request-1")
-  void carriesLongEntriesAndRuleHeaders(@Nullable String requestId) {
+  @CsvSource({",''", "request-1,''", ",ROLE_ADMIN", "request-1,ROLE_ADMIN"})
+  void carriesLongEntriesRuleHeadersAndAuthorities(@Nullable String requestId, String authority) {
     Baggage baggage =
         Baggage.of(Map.of("token", "t".repeat(700)))
             .withRuleHeaders(
@@ -46,7 +45,7 @@ class ClusterCallTest {
                 null,
                 null,
                 null,
-                InheritedValues.NONE.withRequestId(requestId),
+                new InheritedValues(requestId, new Authorities(authority)),
                 false));
 
     ByteBuf body = Unpooled.wrappedBuffer(call.encode(Unpooled.wrappedBuffer(new byte[] {7})));
