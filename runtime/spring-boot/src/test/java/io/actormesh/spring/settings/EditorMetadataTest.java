@@ -1,5 +1,6 @@
 package io.actormesh.spring.settings;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -56,10 +57,11 @@ class EditorMetadataTest {
     String previous = comment;
     List<String> keys = new ArrayList<>(section.keySet());
     keys.sort(
-        Comparator.<String>comparingInt(key -> section.get(key).origin().lineNumber())
+        Comparator.<String>comparingInt(
+                key -> requireNonNull(section.get(key)).origin().lineNumber())
             .thenComparing(Comparator.naturalOrder()));
     for (String key : keys) {
-      ConfigValue value = section.get(key);
+      ConfigValue value = requireNonNull(section.get(key));
       String name = path + "." + key;
       String own = String.join("", value.origin().comments()).replaceAll("\\s+", " ").strip();
       previous = own.isEmpty() ? previous : own;
