@@ -64,8 +64,8 @@ final class MeshReset {
               + reset.node().settings().state()
               + " (expected: the test kit's in-memory database, or a URL that the test sets). Set "
               + URL
-              + " in the config of @MeshTest or MeshCluster.builder(), without reading it from a"
-              + " configuration file.");
+              + " in the config of @MeshTest or MeshCluster.builder(), or in the properties of"
+              + " @SpringBootTest, without reading it from a configuration file.");
     }
   }
 

@@ -214,7 +214,7 @@ final class NodeStart {
     if (container == null) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
-    // The container may call services while it starts, and so may those of the other nodes.
+    // The container may call services while it starts, and so may the containers of other nodes.
     node.endpoints().useStartingNodes();
     return node.hosting()
         .awaitConfirmation()

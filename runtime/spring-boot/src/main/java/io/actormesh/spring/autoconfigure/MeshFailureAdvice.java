@@ -1,5 +1,6 @@
 package io.actormesh.spring.autoconfigure;
 
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.grpc.StatusError;
@@ -33,6 +34,10 @@ public final class MeshFailureAdvice {
       message = annotated.reason().isEmpty() ? message : annotated.reason();
     } else if (status == 500) {
       LOG.warn("A call of a controller failed: {}", failure.getMessage());
+    }
+    if (failure.code() == FailureCode.FORBIDDEN) {
+      // The caller of the service is this node, whose name or address is of no use to the client.
+      message = message.replaceFirst("^node \\S+ is not", "The caller is not");
     }
     ProblemDetail problem = ProblemDetail.forStatus(status);
     problem.setDetail(status < 500 ? message : failure.code().meaning());

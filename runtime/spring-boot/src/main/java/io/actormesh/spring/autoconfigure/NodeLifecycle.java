@@ -28,8 +28,8 @@ final class NodeLifecycle
     implements SmartLifecycle, ApplicationListener<ApplicationEvent>, Ordered {
 
   /**
-   * The phase in which the node drains. It follows those of message listeners and the web server,
-   * and precedes those of executors, schedulers and connection factories.
+   * The phase in which the node drains. Message listeners and the web server stop earlier, and
+   * executors, schedulers and connection factories stop later.
    */
   static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 

@@ -89,7 +89,7 @@ final class SpringSecurity implements SecurityIntegration {
 
   /**
    * The security context of one handler or callback. It is selected on each access, because a
-   * handler can run the messages of other users by unstashing them. Those see no user.
+   * handler can run the messages of other users by unstashing them. Such messages have no user.
    */
   private static final class HandlerContext implements Supplier<SecurityContext> {
 

@@ -38,7 +38,7 @@ record SettingTree(List<Object> path, Kind kind, @Nullable Object defaults) {
 
   /** The meaning of the keys at a position. */
   enum Kind {
-    /** The keys are those of the defaults. */
+    /** The defaults define the keys. */
     SECTION,
     /** The keys are names, and each has the same section. */
     NAMED_SECTIONS,

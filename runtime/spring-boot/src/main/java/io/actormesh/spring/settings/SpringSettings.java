@@ -69,7 +69,9 @@ public final class SpringSettings {
         .resolve();
   }
 
-  /** Resolves the defaults, which may refer to system properties, without adding those. */
+  /**
+   * Resolves the defaults, which may refer to system properties, without adding these properties.
+   */
   private Config withoutSystemProperties(Config defaults) {
     ConfigObject resolved = defaults.withFallback(overrides()).resolve().root();
     for (String key : resolved.keySet()) {

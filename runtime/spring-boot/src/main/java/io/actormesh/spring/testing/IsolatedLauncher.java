@@ -19,6 +19,6 @@ class IsolatedLauncher implements NodeLauncher {
     return settings.apply(config);
   }
 
-  /** Undoes what the previous test has done to the mesh. */
+  /** Reverts the previous test's changes to the mesh. */
   void restore() {}
 }

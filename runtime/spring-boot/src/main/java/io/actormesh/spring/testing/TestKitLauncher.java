@@ -36,7 +36,7 @@ final class TestKitLauncher extends IsolatedLauncher implements DisposableBean {
             MeshCluster.class, () -> launcher.attach(beans.getBean(MeshNode.class)));
     cluster.setLazyInit(true);
     cluster.setDestroyMethodName("");
-    // The test may have a mesh of its own, or no node at all.
+    // The test may start a separate mesh, or no node at all.
     context.addBeanFactoryPostProcessor(
         factory -> {
           if (factory.containsBean("meshContainer")

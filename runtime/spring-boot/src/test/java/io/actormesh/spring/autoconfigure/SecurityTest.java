@@ -198,7 +198,7 @@ class SecurityTest {
         .returns(403, HttpResponse::statusCode)
         .extracting(HttpResponse::body)
         .asString()
-        .contains("\"started\":\"no\"");
+        .contains("\"started\":\"no\"", "The caller is not allowed");
   }
 
   @Test
