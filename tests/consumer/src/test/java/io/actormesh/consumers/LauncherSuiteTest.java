@@ -46,6 +46,7 @@ class LauncherSuiteTest {
       """
       actormesh {
         warm-up = 0 s
+        admin.bind-host = 127.0.0.1
         policies.directory = ""
         ingress.auth.api-keys.keys { bob.environment = BOB_KEY, mallory.environment = MALLORY_KEY }
         services.default.access.default = allow
@@ -65,6 +66,8 @@ class LauncherSuiteTest {
   static void startMesh() throws Exception {
     database = PostgresDatabase.create();
     Files.writeString(folder.resolve("suite.conf"), SETTINGS + database.settings());
+    // The prod profile rejects a loopback address, but not a name that resolves to one.
+    Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost node.test\n");
     for (int i = 0; i < 2; i++) {
       PEERS.add(
           launch(Launcher.PLAIN_MAIN, Map.of("MESH_SERVICES", "counter,shared")).awaitReady());
@@ -105,7 +108,7 @@ class LauncherSuiteTest {
       assertThat(node.process().exitCode()).isEqualTo(143);
       assertThat(PEERS.get(0).process().output())
           .as("the log of a peer")
-          .containsPattern(node.name() + ".* is leaving");
+          .containsPattern(":" + node.clusterPort() + "#\\w+ is leaving");
     }
   }
 
@@ -153,7 +156,9 @@ class LauncherSuiteTest {
   void invalidSettingExitsWith1(Launcher launcher) throws Exception {
     try (ProbeNode node = launch(launcher, Map.of("MESH_LINK_PORT", "many"))) {
       assertThat(node.process().exitCode()).isEqualTo(1);
-      assertThat(node.process().output()).contains("actormesh.link.port");
+      assertThat(node.process().output())
+          .contains("actormesh.link.port")
+          .doesNotContain("at org.springframework");
     }
   }
 
@@ -222,13 +227,23 @@ class LauncherSuiteTest {
       BUILT.put(launcher, launcher.build(project, PEERS.isEmpty() ? 0 : PEERS.get(0).port()));
     }
     List<String> arguments =
-        new ArrayList<>(List.of("-Dconfig.file=" + folder.resolve("suite.conf")));
+        new ArrayList<>(
+            List.of(
+                "-Dconfig.file=" + folder.resolve("suite.conf"),
+                "-Djdk.net.hosts.file=" + folder.resolve("hosts")));
     arguments.addAll(requireNonNull(BUILT.get(launcher)));
     Map<String, String> variables =
-        new HashMap<>(Map.of("BOB_KEY", "key-of-bob", "MALLORY_KEY", "key-of-mallory"));
+        new HashMap<>(
+            Map.of(
+                "MESH_HOST",
+                "node.test",
+                "BOB_KEY",
+                "key-of-bob",
+                "MALLORY_KEY",
+                "key-of-mallory"));
     PEERS.stream()
         .findFirst()
-        .ifPresent(seed -> variables.put("MESH_SEEDS", "127.0.0.1:" + seed.clusterPort()));
+        .ifPresent(seed -> variables.put("MESH_SEEDS", "node.test:" + seed.clusterPort()));
     variables.putAll(overrides);
     return ProbeNode.launch(launcher, arguments, folder, variables);
   }
