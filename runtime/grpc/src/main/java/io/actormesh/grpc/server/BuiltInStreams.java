@@ -1,7 +1,7 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

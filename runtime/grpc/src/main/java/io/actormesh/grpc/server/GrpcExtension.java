@@ -1,8 +1,8 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.ingress.IngressContext;
-import io.actormesh.runtime.ingress.IngressExtension;
-import io.actormesh.runtime.ingress.RouteMatcher;
+import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressExtension;
+import io.actormesh.runtime.ingress.request.RouteMatcher;
 
 /** The entry point of this module, which the ingress finds with {@link java.util.ServiceLoader}. */
 public final class GrpcExtension implements IngressExtension {

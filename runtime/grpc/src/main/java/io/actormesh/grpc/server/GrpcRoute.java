@@ -1,13 +1,13 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.AttachedRequest;
-import io.actormesh.runtime.ingress.AttachedRoute;
-import io.actormesh.runtime.ingress.IngressContext;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.request.AttachedRoute;
+import io.actormesh.runtime.ingress.request.IngressContext;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpRequest;

@@ -1,11 +1,11 @@
 package io.actormesh.grpc.server;
 
 import io.actormesh.grpc.schema.ServiceSchema;
-import io.actormesh.runtime.ingress.AttachedRequest;
-import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.request.AttachedRoute;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentTypes;

@@ -2,7 +2,7 @@ package io.actormesh.grpc.server;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
-import io.actormesh.runtime.ingress.AttachedRequest;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
 import java.util.function.Consumer;
 
 /** Reads the request of a unary or server-streaming call. */

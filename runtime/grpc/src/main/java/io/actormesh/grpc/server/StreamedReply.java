@@ -1,6 +1,6 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.ingress.request.OpenStream;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.pf.PFBuilder;

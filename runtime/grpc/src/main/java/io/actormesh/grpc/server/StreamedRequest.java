@@ -3,7 +3,7 @@ package io.actormesh.grpc.server;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcMessage;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.util.ArrayList;

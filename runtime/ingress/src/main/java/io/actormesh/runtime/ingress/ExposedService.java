@@ -10,6 +10,7 @@ import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
 import io.actormesh.runtime.ingress.route.RouteConflicts;
+import io.actormesh.runtime.ingress.route.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
 import io.actormesh.runtime.ingress.route.RouteTemplate;
@@ -75,7 +76,7 @@ public final class ExposedService<C> {
     String subject = "service '" + contract.name() + "'";
     new RouteConflicts(findings).check(routes);
     checkJsonMapping(contract, routes, findings);
-    findings.throwIfAny(subject);
+    RouteException.throwIfAny(subject, findings);
     return new ExposedService<>(contract, List.copyOf(routes), builder.events());
   }
 

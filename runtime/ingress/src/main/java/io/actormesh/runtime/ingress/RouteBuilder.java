@@ -5,6 +5,7 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
+import io.actormesh.runtime.ingress.route.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.SseBinding;
 import io.actormesh.runtime.ingress.route.SseComponents;

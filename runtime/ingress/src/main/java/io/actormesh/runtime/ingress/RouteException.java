@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.contract.ContractException.Finding;
+import io.actormesh.runtime.ingress.route.RouteFindings;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,7 +15,7 @@ public final class RouteException extends IllegalArgumentException {
 
   private final transient List<Finding> findings;
 
-  RouteException(String subject, List<Finding> findings) {
+  private RouteException(String subject, List<Finding> findings) {
     super(
         findings.stream()
             .map(finding -> "\n  " + finding)
@@ -22,6 +23,12 @@ public final class RouteException extends IllegalArgumentException {
                 Collectors.joining(
                     "", subject + " cannot be exposed over HTTP because of invalid routes: ", "")));
     this.findings = List.copyOf(findings);
+  }
+
+  static void throwIfAny(String subject, RouteFindings findings) {
+    if (findings.count() > 0) {
+      throw new RouteException(subject, findings.list());
+    }
   }
 
   /**

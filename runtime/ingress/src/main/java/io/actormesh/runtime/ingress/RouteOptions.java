@@ -6,6 +6,7 @@ import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.RouteDeclaration;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ReplyStatus;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ResponseHeader;
+import io.actormesh.runtime.ingress.route.RouteFindings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

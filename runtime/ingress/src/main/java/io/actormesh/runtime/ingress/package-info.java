@@ -1,8 +1,6 @@
 /**
  * The HTTP ingress, which exposes the operations of service contracts as HTTP endpoints with JSON
- * bodies. {@link io.actormesh.runtime.ingress.ExposedService} maps requests to messages, {@link
- * io.actormesh.runtime.ingress.Ingress} runs the server, and {@code IngressHandler} processes each
- * request.
+ * bodies. This package declares the routes, and its subpackages serve them.
  */
 @CheckReturnValue
 @NullMarked

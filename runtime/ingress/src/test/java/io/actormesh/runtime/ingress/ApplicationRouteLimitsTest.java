@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import java.io.InputStream;
 import java.net.http.HttpClient;

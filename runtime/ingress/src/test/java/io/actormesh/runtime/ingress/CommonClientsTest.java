@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;

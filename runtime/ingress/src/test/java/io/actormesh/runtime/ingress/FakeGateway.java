@@ -6,6 +6,7 @@ import io.actormesh.runtime.client.limit.CallerBytes;
 import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.ingress.request.CallGateway;
 import io.actormesh.runtime.telemetry.LimitStats;
 import io.actormesh.throttle.PerCallerRateLimiter;
 import io.actormesh.throttle.Rate;

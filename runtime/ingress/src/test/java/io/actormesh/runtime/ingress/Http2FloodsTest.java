@@ -17,6 +17,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.http.FrameFault;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.test.Prerequisites;
 import java.io.BufferedReader;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.server.Ingress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

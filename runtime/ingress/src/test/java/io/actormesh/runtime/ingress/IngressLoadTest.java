@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;

@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.http.FrameFault;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.test.OpenSsl;
 import java.io.EOFException;

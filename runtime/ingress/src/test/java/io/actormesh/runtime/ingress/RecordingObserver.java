@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.util.List;

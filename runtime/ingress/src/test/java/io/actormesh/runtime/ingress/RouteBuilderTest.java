@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.ingress.route.RouteTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

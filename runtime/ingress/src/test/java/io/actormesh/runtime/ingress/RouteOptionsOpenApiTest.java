@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
 import io.actormesh.runtime.ingress.openapi.ApiInfo;
 import io.actormesh.runtime.ingress.openapi.OpenApi;
 import io.swagger.v3.parser.OpenAPIV3Parser;

@@ -19,6 +19,7 @@ import io.actormesh.runtime.ingress.Users.SetTags;
 import io.actormesh.runtime.ingress.Users.User;
 import io.actormesh.runtime.ingress.Users.Watch;
 import io.actormesh.runtime.ingress.log.AccessLog;
+import io.actormesh.runtime.ingress.request.RequestRecords;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import java.net.http.HttpRequest;

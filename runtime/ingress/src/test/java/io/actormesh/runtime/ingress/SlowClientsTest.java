@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

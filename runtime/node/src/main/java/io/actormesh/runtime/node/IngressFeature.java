@@ -3,7 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.Ingress;
+import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.telemetry.MetricSource;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.actormesh.runtime.config.ValueOrigin;
  * libraries.
  */
 enum OptionalModule {
-  INGRESS("actormesh-ingress", "io.actormesh.runtime.ingress.Ingress"),
+  INGRESS("actormesh-ingress", "io.actormesh.runtime.ingress.server.Ingress"),
   ADMIN("actormesh-admin", "io.actormesh.runtime.admin.AdminServer");
 
   private static final String HTTP_PORT = "actormesh.ingress.port";

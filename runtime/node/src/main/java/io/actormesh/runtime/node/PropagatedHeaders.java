@@ -2,7 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.client.layer.RequestedFaults;
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.ingress.PropagatedNames;
+import io.actormesh.runtime.ingress.request.PropagatedNames;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.util.HashSet;
 import java.util.Locale;

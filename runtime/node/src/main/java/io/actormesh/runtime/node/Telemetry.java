@@ -2,8 +2,8 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.ingress.RequestRecords;
 import io.actormesh.runtime.ingress.log.AccessLog;
+import io.actormesh.runtime.ingress.request.RequestRecords;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.tracing.SpanExport;

@@ -4,7 +4,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.ClientEnvironment;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
-import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.warmup.EchoService.Echo;

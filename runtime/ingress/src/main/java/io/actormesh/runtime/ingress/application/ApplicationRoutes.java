@@ -13,11 +13,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.withExecutionConte
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.ApplicationExchange;
-import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.stream.OpenStreams;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.Decision.Refused;

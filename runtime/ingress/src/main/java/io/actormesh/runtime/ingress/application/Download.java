@@ -2,12 +2,12 @@ package io.actormesh.runtime.ingress.application;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.ingress.IngressObserver.RouteObserver;
-import io.actormesh.runtime.ingress.RequestExchange;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.connection.UnreadResponse;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
-import io.actormesh.runtime.ingress.stream.OpenStreams;
+import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.request.OpenStreams;
+import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.throttle.share.Share;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.application;
 
-import io.actormesh.runtime.ingress.ApplicationExchange;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.tracing.MeshSpan;

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.ApplicationExchange;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;

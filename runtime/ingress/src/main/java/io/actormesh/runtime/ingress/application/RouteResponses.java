@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.IngressSettings;
-import io.actormesh.runtime.ingress.LogRateLimiter;
-import io.actormesh.runtime.ingress.RequestExchange;
-import io.actormesh.runtime.ingress.stream.OpenStreams;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.OpenStreams;
+import io.actormesh.runtime.ingress.request.RequestExchange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

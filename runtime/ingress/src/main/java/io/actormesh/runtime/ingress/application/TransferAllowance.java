@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.connection.ReadDeadline;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import java.time.Duration;
 
 /**

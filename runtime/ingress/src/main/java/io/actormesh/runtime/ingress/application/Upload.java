@@ -1,11 +1,10 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.ApplicationExchange;
-import io.actormesh.runtime.ingress.BodyProblems;
-import io.actormesh.runtime.ingress.RequestHead;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.BodyProblems;
+import io.actormesh.runtime.ingress.request.RequestHead;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

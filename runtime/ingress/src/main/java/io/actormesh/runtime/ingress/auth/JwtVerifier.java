@@ -5,7 +5,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
-import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;

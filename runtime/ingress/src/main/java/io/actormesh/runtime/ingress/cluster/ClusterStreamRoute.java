@@ -2,13 +2,13 @@ package io.actormesh.runtime.ingress.cluster;
 
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.AttachedRequest;
-import io.actormesh.runtime.ingress.AttachedRoute;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import io.actormesh.runtime.stream.StreamRunner;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.connection;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.IngressObserver;
-import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.actormesh.runtime.memory.BufferBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;

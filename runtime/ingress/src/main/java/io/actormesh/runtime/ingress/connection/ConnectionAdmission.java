@@ -1,10 +1,9 @@
 package io.actormesh.runtime.ingress.connection;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.ClientAddresses;
-import io.actormesh.runtime.ingress.IngressObserver;
-import io.actormesh.runtime.ingress.IngressSettings;
-import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -62,14 +61,14 @@ public final class ConnectionAdmission {
    */
   public ConnectionAdmission(
       ActorSystem<?> system,
-      IngressSettings settings,
+      IngressSecurity security,
       ClientConnections connections,
       IngressObserver observer,
       Ticker ticker) {
     this.system = system;
     this.connections = connections;
-    this.addresses = new ClientAddresses(settings.security().trustedProxies());
-    this.maxNew = settings.security().limits().newConnections();
+    this.addresses = new ClientAddresses(security.trustedProxies());
+    this.maxNew = security.limits().newConnections();
     this.maxWaiting =
         Math.max(1, Math.min(connections.max() / 4, Math.max(MIN_QUEUE_SIZE, 2 * maxNew)));
     this.observer = observer;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

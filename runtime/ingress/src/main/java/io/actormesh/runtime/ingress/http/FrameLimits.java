@@ -2,8 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.IngressObserver;
-import io.actormesh.runtime.ingress.IngressWiring;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.memory.DefaultLimits;
 
 /**
@@ -30,7 +29,11 @@ public record FrameLimits(
    * @param capacity the number of requests and streams that the ingress admits
    */
   public static FrameLimits of(
-      IngressSecurity.Limits limits, int maxStreams, int capacity, IngressWiring wiring) {
+      IngressSecurity.Limits limits,
+      int maxStreams,
+      int capacity,
+      Ticker ticker,
+      IngressObserver observer) {
     // Raise the budget with the stream limit, so that a client can reset all its streams at once.
     int furtherResets = FrameScanner.RESET_COST * Math.max(0, maxStreams - DEFAULT_MAX_STREAMS);
     return new FrameLimits(
@@ -38,7 +41,7 @@ public record FrameLimits(
         limits.uri() + 4 * limits.headerBytes(),
         // Clients queue calls at this limit, so a hung service must not be able to reach it.
         maxStreams == DefaultLimits.AUTO ? Math.max(DEFAULT_MAX_STREAMS, capacity) : maxStreams,
-        wiring.ticker(),
-        wiring.observer());
+        ticker,
+        observer);
   }
 }

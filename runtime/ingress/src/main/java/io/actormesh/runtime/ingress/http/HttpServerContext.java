@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.ClientAddresses;
+import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.time.Duration;

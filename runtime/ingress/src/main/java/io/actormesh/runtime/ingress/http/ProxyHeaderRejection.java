@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.LogRateLimiter;
+import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.ProblemJson;
 import io.netty.buffer.Unpooled;

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.openapi;
 
 import io.actormesh.runtime.context.Framework;
+import io.actormesh.runtime.ingress.problem.RetryStatuses;
 
 /** Selects the HTTP statuses of the errors that a contract declares. */
 public final class ErrorStatuses {

@@ -6,6 +6,7 @@ import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.ingress.problem.RetryStatuses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

@@ -9,7 +9,6 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
-import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import io.actormesh.runtime.ingress.route.Route;
 import java.time.Duration;
 import java.util.List;

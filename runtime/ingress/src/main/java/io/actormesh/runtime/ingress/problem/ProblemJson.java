@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.Started;
-import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,6 @@ package io.actormesh.runtime.ingress.problem;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.actormesh.runtime.ingress.openapi.RetryStatuses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.external.call.ExternalCalls;
-import io.actormesh.runtime.ingress.CallGateway;
+import io.actormesh.runtime.ingress.request.CallGateway;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 

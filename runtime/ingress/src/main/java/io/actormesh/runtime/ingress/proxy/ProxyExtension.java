@@ -2,11 +2,11 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
-import io.actormesh.runtime.ingress.AttachedRoute;
-import io.actormesh.runtime.ingress.IngressContext;
-import io.actormesh.runtime.ingress.IngressExtension;
-import io.actormesh.runtime.ingress.RequestExchange;
-import io.actormesh.runtime.ingress.RouteMatcher;
+import io.actormesh.runtime.ingress.request.AttachedRoute;
+import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressExtension;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.request.RouteMatcher;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
-import io.actormesh.runtime.ingress.AttachedRequest;
-import io.actormesh.runtime.ingress.ClientAddresses;
-import io.actormesh.runtime.ingress.IngressSettings;
+import io.actormesh.runtime.ingress.connection.ClientAddresses;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.external.http.UpstreamResponse;
-import io.actormesh.runtime.ingress.AttachedRequest;
 import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import io.actormesh.runtime.ingress.http.Tunnel;
+import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;

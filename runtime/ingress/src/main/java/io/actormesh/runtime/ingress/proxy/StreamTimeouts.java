@@ -3,7 +3,7 @@ package io.actormesh.runtime.ingress.proxy;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.stream.OpenStream;
+import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.netty.util.concurrent.EventExecutor;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.ingress.RouteFindings;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;

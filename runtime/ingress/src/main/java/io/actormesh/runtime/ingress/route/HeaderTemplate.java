@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.RouteFindings;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.ArrayList;

@@ -27,7 +27,7 @@ public final class PathText {
    * Returns the decoded segments of a path. A trailing or repeated slash produces an empty segment.
    * A percent-encoded slash is part of its segment.
    */
-  static List<String> segments(String path) {
+  public static List<String> segments(String path) {
     List<String> segments = new ArrayList<>();
     if (path.length() <= 1) {
       return segments;

@@ -4,7 +4,6 @@ import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
-import io.actormesh.runtime.ingress.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ResponseHeader;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

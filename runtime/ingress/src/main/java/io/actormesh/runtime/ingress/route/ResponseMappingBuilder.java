@@ -7,7 +7,6 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;
-import io.actormesh.runtime.ingress.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ReplyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;

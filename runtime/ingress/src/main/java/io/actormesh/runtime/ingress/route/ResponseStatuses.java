@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.ingress.RouteFindings;
-import io.actormesh.runtime.ingress.openapi.RetryStatuses;
+import io.actormesh.runtime.ingress.problem.RetryStatuses;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 

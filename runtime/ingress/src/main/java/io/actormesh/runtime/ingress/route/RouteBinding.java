@@ -5,7 +5,6 @@ import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
-import io.actormesh.runtime.ingress.RouteFindings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

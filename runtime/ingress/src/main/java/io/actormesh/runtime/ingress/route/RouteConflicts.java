@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.ingress.RouteFindings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

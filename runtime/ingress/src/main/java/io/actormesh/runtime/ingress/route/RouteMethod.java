@@ -29,7 +29,7 @@ public enum RouteMethod {
   /**
    * Returns the route method for an HTTP method, or empty if it is not supported. HEAD maps to GET.
    */
-  static Optional<RouteMethod> forHttpMethod(HttpMethod method) {
+  public static Optional<RouteMethod> forHttpMethod(HttpMethod method) {
     // Identity comparison is safe because Pekko parses the standard methods to these constants.
     if (method == HttpMethods.POST) {
       return Optional.of(POST);

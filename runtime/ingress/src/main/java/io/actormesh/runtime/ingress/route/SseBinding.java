@@ -4,7 +4,6 @@ import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
-import io.actormesh.runtime.ingress.RouteFindings;
 import java.util.List;
 import java.util.Optional;
 

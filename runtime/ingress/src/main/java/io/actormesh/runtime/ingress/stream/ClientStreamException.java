@@ -4,11 +4,11 @@ package io.actormesh.runtime.ingress.stream;
  * The failure that a service receives when a client's request stream is invalid or ends
  * prematurely.
  */
-final class ClientStreamException extends RuntimeException {
+public final class ClientStreamException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  ClientStreamException(String message) {
+  public ClientStreamException(String message) {
     super(message, null, false, false);
   }
 }

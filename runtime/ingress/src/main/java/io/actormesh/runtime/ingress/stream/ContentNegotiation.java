@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * highest quality value wins. Ties are broken first by specificity, then by the order in the
  * header, and finally by the order of {@link StreamMedia}.
  */
-final class ContentNegotiation {
+public final class ContentNegotiation {
 
   private static final Pattern QUALITY =
       Pattern.compile("(?i)\\s*q\\s*=\\s*(?<q>[01](\\.\\d*)?)\\s*");
@@ -50,7 +50,7 @@ final class ContentNegotiation {
    *
    * @throws InvalidRequestException if the client accepts none of the streaming media types
    */
-  static StreamMedia choose(Iterable<HttpHeader> headers) {
+  public static StreamMedia choose(Iterable<HttpHeader> headers) {
     List<Range> ranges = parseRanges(headers);
     if (ranges.isEmpty()) {
       return StreamMedia.NDJSON;

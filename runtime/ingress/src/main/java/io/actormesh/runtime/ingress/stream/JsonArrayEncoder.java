@@ -8,14 +8,14 @@ import java.util.function.Function;
  * Encodes a stream as one JSON array. The format cannot describe a failure, so a failed stream
  * leaves the array unclosed, which makes the body invalid JSON.
  */
-final class JsonArrayEncoder implements StreamEncoder {
+public final class JsonArrayEncoder implements StreamEncoder {
 
   private static final byte[] WHITE_SPACE = {'\n'};
 
   private final Function<Object, byte[]> json;
   private boolean first = true;
 
-  JsonArrayEncoder(Function<Object, byte[]> json) {
+  public JsonArrayEncoder(Function<Object, byte[]> json) {
     this.json = json;
   }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
  * Encodes a stream as NDJSON, with empty lines as heartbeats. A failure is written as a last line
  * with the key {@code mesh:problem}, which cannot collide with the name of a record component.
  */
-final class NdjsonEncoder implements StreamEncoder {
+public final class NdjsonEncoder implements StreamEncoder {
 
   private static final byte[] LINE_END = {'\n'};
   private static final byte[] PROBLEM = "{\"mesh:problem\":".getBytes(StandardCharsets.UTF_8);
@@ -18,7 +18,7 @@ final class NdjsonEncoder implements StreamEncoder {
   private final Function<Object, byte[]> json;
   private final String requestId;
 
-  NdjsonEncoder(Function<Object, byte[]> json, String requestId) {
+  public NdjsonEncoder(Function<Object, byte[]> json, String requestId) {
     this.json = json;
     this.requestId = requestId;
   }
@@ -47,7 +47,7 @@ final class NdjsonEncoder implements StreamEncoder {
   }
 
   /** Returns the JSON object that is sent instead of an element to report a problem. */
-  static byte[] problem(ProblemDetails problem, String requestId) {
+  public static byte[] problem(ProblemDetails problem, String requestId) {
     ByteArrayOutputStream out = new ByteArrayOutputStream(512);
     out.writeBytes(PROBLEM);
     out.writeBytes(ProblemJson.write(problem, requestId));

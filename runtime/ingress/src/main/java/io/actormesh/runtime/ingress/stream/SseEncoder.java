@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes a stream as server-sent events, with comments as heartbeats. The JSON of an element
  * contains no line breaks, so each event has a single data line.
  */
-final class SseEncoder implements StreamEncoder {
+public final class SseEncoder implements StreamEncoder {
 
   private static final byte[] DATA = "data: ".getBytes(StandardCharsets.UTF_8);
   private static final byte[] EVENT_END = "\n\n".getBytes(StandardCharsets.UTF_8);
@@ -24,7 +24,8 @@ final class SseEncoder implements StreamEncoder {
   private final String requestId;
   private final Duration retry;
 
-  SseEncoder(Function<Object, byte[]> json, RouteStream route, String requestId, Duration retry) {
+  public SseEncoder(
+      Function<Object, byte[]> json, RouteStream route, String requestId, Duration retry) {
     this.json = json;
     this.route = route;
     this.requestId = requestId;

@@ -4,7 +4,7 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.io.ByteArrayOutputStream;
 
 /** Encodes a stream in one media type. */
-interface StreamEncoder {
+public interface StreamEncoder {
 
   /** Writes the prefix that precedes the first element, if the format has one. */
   void writePrefix(ByteArrayOutputStream out);

@@ -6,7 +6,7 @@ import org.apache.pekko.http.javadsl.model.HttpCharsets;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 
 /** The media types for streamed replies, in order of preference. */
-enum StreamMedia {
+public enum StreamMedia {
   NDJSON("application", "x-ndjson"),
   JSON_LINES("application", "jsonl"),
   EVENTS("text", "event-stream"),
@@ -24,7 +24,7 @@ enum StreamMedia {
     this.subType = subType;
   }
 
-  ContentType contentType() {
+  public ContentType contentType() {
     return switch (this) {
       case NDJSON -> NDJSON_TYPE;
       case JSON_LINES -> JSON_LINES_TYPE;

@@ -10,7 +10,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 /** Reads the subprotocols that a WebSocket client offers. */
 public final class WebSocketProtocols {
 
-  static final String HEADER = "Sec-WebSocket-Protocol";
+  public static final String HEADER = "Sec-WebSocket-Protocol";
 
   private static final String JSON = "json";
   private static final String TOKEN_PREFIX = "bearer.";
@@ -27,7 +27,7 @@ public final class WebSocketProtocols {
    * one of the offered subprotocols, so the token subprotocol is echoed if the client does not
    * offer {@code json}.
    */
-  static Optional<String> select(HttpRequest request) {
+  public static Optional<String> select(HttpRequest request) {
     List<String> offered = offered(request);
     return offered.contains(JSON) ? Optional.of(JSON) : tokenProtocol(offered);
   }

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.actormesh.runtime.ingress.IngressFixture;
-import io.actormesh.runtime.ingress.IngressSettings;
 import io.actormesh.runtime.ingress.RawHttp;
 import io.actormesh.runtime.ingress.Shop;
 import io.actormesh.runtime.ingress.SlowClientsTest;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.test.Prerequisites;
 import java.io.IOException;
 import java.io.UncheckedIOException;

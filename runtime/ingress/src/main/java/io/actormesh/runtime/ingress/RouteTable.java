@@ -1,0 +1,230 @@
+package io.actormesh.runtime.ingress;
+
+import io.actormesh.runtime.contract.Operation;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.route.PathText;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.route.RouteConflicts;
+import io.actormesh.runtime.ingress.route.RouteFindings;
+import io.actormesh.runtime.ingress.route.RouteMatch;
+import io.actormesh.runtime.ingress.route.RouteMethod;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Matches requests to the routes of the exposed contracts. Immutable.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+public final class RouteTable {
+
+  /**
+   * The {@code Allow} header value for the server as a whole, which lists all supported methods.
+   */
+  public static final String ALL_METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
+
+  /**
+   * The routes without path parameters, keyed by path. This lets most requests be matched with a
+   * single lookup, without splitting the path.
+   */
+  private final Map<String, Map<RouteMethod, RouteMatch>> literalRoutes = new HashMap<>();
+
+  private final RouteNode root = new RouteNode();
+  private final Map<String, ExposedService<?>> services = new HashMap<>();
+
+  /**
+   * Creates a table with the routes of all exposed services.
+   *
+   * @throws RouteException if the routes of two services conflict
+   */
+  public RouteTable(Collection<? extends ExposedService<?>> exposed) {
+    RouteFindings findings = new RouteFindings();
+    RouteConflicts conflicts = new RouteConflicts(findings);
+    for (ExposedService<?> service : exposed) {
+      services.put(service.contract().name(), service);
+      conflicts.check(service.routes());
+      service.routes().forEach(this::add);
+    }
+    RouteException.throwIfAny("the services", findings);
+  }
+
+  private void add(Route<?> route) {
+    root.add(route);
+    if (route.parameters().isEmpty()) {
+      literalRoutes
+          .computeIfAbsent(route.template().shape(), path -> new EnumMap<>(RouteMethod.class))
+          .put(route.method(), new RouteMatch(route, List.of()));
+    }
+  }
+
+  /**
+   * Returns the route that matches a request, with the values of its path parameters.
+   *
+   * @param path the path as normalized by Pekko, which decodes and re-encodes it so that each path
+   *     has a single representation
+   * @throws InvalidRequestException if no route matches the path and method
+   */
+  public RouteMatch find(HttpMethod method, String path) {
+    Optional<RouteMethod> routeMethod = RouteMethod.forHttpMethod(method);
+    Map<RouteMethod, RouteMatch> byMethod = literalRoutes.get(path);
+    if (byMethod != null && routeMethod.isPresent()) {
+      RouteMatch match = byMethod.get(routeMethod.get());
+      if (match != null) {
+        return match;
+      }
+    }
+    return search(method, routeMethod, path);
+  }
+
+  /**
+   * Returns the route for a WebSocket handshake. This is the path's GET route or, failing that, a
+   * streaming route with another method. The fallback is needed because a handshake always uses
+   * GET, even for a route such as POST whose request body is sent as WebSocket messages.
+   *
+   * @throws InvalidRequestException if no route matches
+   */
+  public RouteMatch findForWebSocket(String path) {
+    RouteMatch fallback = null;
+    for (RouteMatch match : matches(path)) {
+      if (match.route().method() == RouteMethod.GET) {
+        return match;
+      }
+      if (fallback == null && match.route().isStreaming()) {
+        fallback = match;
+      }
+    }
+    return fallback == null ? find(HttpMethods.GET, path) : fallback;
+  }
+
+  private RouteMatch search(HttpMethod method, Optional<RouteMethod> routeMethod, String path) {
+    List<RouteMatch> matches = matches(path);
+    if (matches.isEmpty() && path.length() > 1 && path.endsWith("/")) {
+      // Ignore a trailing slash. Proxies and users often add one, and it never distinguishes two
+      // routes.
+      matches = matches(path.substring(0, path.length() - 1));
+    }
+    if (matches.isEmpty()) {
+      throw new InvalidRequestException(notFound(method, path));
+    }
+    for (RouteMatch match : matches) {
+      if (routeMethod.isPresent() && match.route().method() == routeMethod.get()) {
+        return match;
+      }
+    }
+    String allow = allow(matches);
+    throw new InvalidRequestException(
+        ProblemDetails.of(
+                FailureCode.METHOD_NOT_ALLOWED,
+                "Method "
+                    + method.name()
+                    + " is not allowed for "
+                    + path
+                    + " (allowed: "
+                    + allow
+                    + ").")
+            .allow(allow));
+  }
+
+  /** Returns all exposed services. */
+  public Collection<ExposedService<?>> services() {
+    return services.values();
+  }
+
+  /** Returns the routes of all exposed services. */
+  public List<Route<?>> all() {
+    List<Route<?>> all = new ArrayList<>();
+    services.values().forEach(service -> all.addAll(service.routes()));
+    return all;
+  }
+
+  /**
+   * Returns the value of the {@code Allow} header for a path, or empty if no route matches the
+   * path.
+   */
+  public Optional<String> allow(String path) {
+    List<RouteMatch> matches = matches(path);
+    return matches.isEmpty() ? Optional.empty() : Optional.of(allow(matches));
+  }
+
+  /** Returns whether a route with any method matches the path, ignoring a trailing slash. */
+  public boolean hasPath(String path) {
+    boolean slash = path.length() > 1 && path.endsWith("/");
+    return !services.isEmpty()
+        && (!matches(path).isEmpty()
+            || (slash && !matches(path.substring(0, path.length() - 1)).isEmpty()));
+  }
+
+  private List<RouteMatch> matches(String path) {
+    List<RouteMatch> matches = new ArrayList<>();
+    root.match(PathText.segments(path), 0, new ArrayList<>(), matches);
+    return matches;
+  }
+
+  private static String allow(List<RouteMatch> matches) {
+    Set<RouteMethod> methods = EnumSet.noneOf(RouteMethod.class);
+    matches.forEach(match -> methods.add(match.route().method()));
+    List<String> names = new ArrayList<>();
+    for (RouteMethod method : methods) {
+      names.add(method.name());
+      if (method == RouteMethod.GET) {
+        names.add(HttpMethods.HEAD.name());
+      }
+    }
+    names.add(HttpMethods.OPTIONS.name());
+    return String.join(", ", names);
+  }
+
+  public ProblemDetails notFound(HttpMethod method, String path) {
+    List<String> segments =
+        PathText.segments(path).stream().filter(segment -> !segment.isEmpty()).toList();
+    ExposedService<?> service = segments.isEmpty() ? null : services.get(segments.get(0));
+    if (service != null && service.passesEntityKey()) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND,
+          "No route matches "
+              + method.name()
+              + " "
+              + path
+              + ". Available routes: "
+              + String.join(", ", service.describe())
+              + ".");
+    }
+    if (service != null && segments.size() == 1) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND,
+          "The path specifies a service but no operation. Available operations: "
+              + service.contract().operations().stream()
+                  .filter(Operation::hasDefaultRoute)
+                  .map(operation -> "POST /" + segments.get(0) + "/" + operation.name())
+                  .collect(Collectors.joining(", "))
+              + ".");
+    }
+    if (service == null || segments.size() != 2) {
+      return ProblemDetails.of(
+          FailureCode.NOT_FOUND, "No route matches " + method.name() + " " + path + ".");
+    }
+    List<String> operations =
+        service.contract().operations().stream()
+            .filter(Operation::hasDefaultRoute)
+            .map(o -> o.name())
+            .toList();
+    return ProblemDetails.of(
+            FailureCode.UNKNOWN_OPERATION,
+            "Unknown operation. Available operations: " + String.join(", ", operations) + ".")
+        .target(service.contract().name(), segments.get(1));
+  }
+}

@@ -1,0 +1,201 @@
+package io.actormesh.runtime.ingress.application;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.client.RequestScope;
+import io.actormesh.runtime.ingress.HttpCaller;
+import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.request.BodyCollector;
+import io.actormesh.runtime.ingress.request.BodyReservation;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.RequestBody;
+import io.actormesh.runtime.ingress.request.RequestCompletion;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.tracing.MeshSpan;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The concurrency permit, memory and records of a request to the application's Pekko HTTP routes.
+ * The route, its body stream and its timer run concurrently, so this class serializes their access
+ * to the {@link RequestExchange}, which is not thread-safe.
+ */
+public final class ApplicationExchange {
+
+  /** The parts of the ingress that all requests share. */
+  record Shared(
+      IngressSettings settings, Ticker ticker, RequestBody bodies, RequestCompletion completion) {}
+
+  /** A factory for the scopes of one request, whose deadline a route can change. */
+  interface Scopes {
+    RequestScope create(long deadlineNanos, BooleanSupplier awaited);
+  }
+
+  public final RequestExchange exchange;
+  private final Shared shared;
+  private final Scopes scopes;
+  private boolean started;
+  private boolean completing;
+  private long bodyBytes;
+  private long reservedBytes;
+
+  ApplicationExchange(RequestExchange exchange, Shared shared, Scopes scopes) {
+    this.exchange = exchange;
+    this.shared = shared;
+    this.scopes = scopes;
+  }
+
+  /** Returns the arrival time of the request headers. */
+  public long startedNanos() {
+    return exchange.startedNanos;
+  }
+
+  /** Returns the authenticated client, or empty if the client is anonymous. */
+  public Optional<HttpCaller> caller() {
+    AuthenticatedCaller caller = exchange.caller;
+    return caller == null
+        ? Optional.empty()
+        : Optional.of(new HttpCaller(caller.identity(), caller.roles(), caller.scopes()));
+  }
+
+  /** Returns the client's address, taking trusted proxies into account. */
+  public Optional<InetAddress> clientAddress() {
+    return exchange.clientAddress();
+  }
+
+  /** Returns the scope in which the route's calls have the given deadline. */
+  public RequestScope scope(long deadlineNanos) {
+    return scopes.create(deadlineNanos, this::isAwaited);
+  }
+
+  private synchronized boolean isAwaited() {
+    return !completing;
+  }
+
+  /** Returns the span of the request, or null if the request is not sampled. */
+  public @Nullable MeshSpan span() {
+    return exchange.record == null ? null : exchange.record.span();
+  }
+
+  /** Reserves memory for a buffered body, or for the stream that will read the body. */
+  void reserveBodyMemory() {
+    HttpEntity entity = exchange.request.entity();
+    long length = entity.getContentLengthOption().orElse(0);
+    if (entity.isStrict() && length <= RequestBody.UNCOUNTED_BYTES) {
+      return;
+    }
+    BodyReservation memory = shared.bodies().reservation(exchange);
+    if (!(entity.isStrict() ? memory.tryResize(length) : memory.tryStartReading(length))) {
+      throw new InvalidRequestException(memory.exhausted());
+    }
+  }
+
+  /** Marks the route as started. Returns false if the request has already failed. */
+  public synchronized boolean tryStart() {
+    started = !completing;
+    return started;
+  }
+
+  public synchronized boolean hasStarted() {
+    return started;
+  }
+
+  /**
+   * Releases the concurrency permit while the body is read, so that slow uploads do not block other
+   * requests.
+   */
+  public synchronized void onBodyStart() {
+    if (!completing) {
+      exchange.bodyConsumed = true;
+      shared.completion().release(exchange);
+    }
+  }
+
+  /**
+   * Charges a chunk of the body to the memory budget. The ingress cannot know whether the route
+   * retains the chunk, so it charges the first {@code max-body} bytes, and assumes that a route
+   * that accepts more streams them.
+   *
+   * @throws InvalidRequestException if the memory budget is exhausted
+   */
+  public synchronized void onBodyChunk(int bytes) {
+    if (completing) {
+      return;
+    }
+    if (bodyBytes < shared.settings().requests().maxBody()) {
+      reservedBytes += bytes + BodyCollector.BYTES_PER_CHUNK;
+      BodyReservation memory = shared.bodies().reservation(exchange);
+      if (!memory.tryResize(reservedBytes)) {
+        throw new InvalidRequestException(memory.exhausted());
+      }
+    }
+    bodyBytes += bytes;
+    if (exchange.record != null) {
+      exchange.record.onBodyRead(bodyBytes, shared.ticker().nowNanos() - exchange.startedNanos);
+    }
+  }
+
+  /** Acquires a concurrency permit again, if one is available, when the route stops reading. */
+  public synchronized void onBodyEnd() {
+    if (completing || exchange.permit != null) {
+      return;
+    }
+    try {
+      shared.completion().acquire(exchange);
+    } catch (InvalidRequestException limitReached) {
+      // The route may already have had effects, so the client could not retry a rejected request.
+      // The request continues without a permit. The memory budget bounds the number of such
+      // requests.
+    }
+  }
+
+  /** Discards a streamed body that the route has not read. */
+  public CompletionStage<?> discardBody() {
+    return shared.bodies().discard(exchange.request, exchange.head);
+  }
+
+  /**
+   * Returns the maximum number of bytes to discard from a body that the route has stopped reading.
+   */
+  public long maxDiscardedBytes() {
+    return shared.bodies().maxDiscardedBytes();
+  }
+
+  /**
+   * Returns true for the first caller only, which must then call {@link #finish} or {@link #fail}.
+   */
+  public synchronized boolean tryComplete() {
+    boolean first = !completing;
+    completing = true;
+    return first;
+  }
+
+  /** Records the response, releases the request's resources and adds the ingress's headers. */
+  public HttpResponse finish(HttpResponse response) {
+    exchange.responseFactory = HttpResponse.class::cast;
+    return shared.completion().finish(exchange, response, null);
+  }
+
+  /**
+   * Completes the request with the problem document of a failure.
+   *
+   * @param adjust changes the problem before it is recorded and sent
+   * @param render changes the response that contains the problem document
+   */
+  public HttpResponse fail(
+      Throwable failure, UnaryOperator<ProblemDetails> adjust, UnaryOperator<HttpResponse> render) {
+    ProblemDetails problem = adjust.apply(shared.completion().problem(exchange, failure));
+    if (exchange.record != null) {
+      exchange.record.onFailure(problem);
+    }
+    return finish(render.apply(Responses.problem(problem, exchange.head.requestId())));
+  }
+}

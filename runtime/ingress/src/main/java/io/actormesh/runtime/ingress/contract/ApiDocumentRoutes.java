@@ -1,0 +1,160 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.openapi.ApiInfo;
+import io.actormesh.runtime.ingress.openapi.ApiRoute;
+import io.actormesh.runtime.ingress.openapi.ApiSecurity;
+import io.actormesh.runtime.ingress.openapi.DocsPage;
+import io.actormesh.runtime.ingress.openapi.OpenApi;
+import io.actormesh.runtime.ingress.request.ApiSettings;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.route.RouteMethod;
+import io.actormesh.runtime.ingress.route.RouteStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpCharsets;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves {@code /openapi.json} and, if enabled, {@code /docs}. If a service declares a route with
+ * exactly one of these paths, that route takes precedence. Thread-safe.
+ */
+public final class ApiDocumentRoutes {
+
+  static final String DOCUMENT = "/openapi.json";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ApiDocumentRoutes.class);
+
+  private final Map<String, StaticPage> pages = new HashMap<>();
+  private final RouteTable routes;
+  private final IngressObserver observer;
+
+  public ApiDocumentRoutes(IngressSettings settings, RouteTable routes, IngressObserver observer) {
+    this.routes = routes;
+    this.observer = observer;
+    ApiSettings api = settings.api();
+    IdentityHashMap<Route<?>, RouteStream> streams = new IdentityHashMap<>();
+    routes.services().forEach(service -> service.streams().forEach(streams::put));
+    if (api.enabled()) {
+      ApiInfo info =
+          new ApiInfo(
+              api.title(),
+              api.version(),
+              api.server(),
+              settings.requests().acceptPriority(),
+              !settings.security().auth().required(),
+              securitySchemes(settings.security().auth()));
+      add(
+          DOCUMENT,
+          ContentTypes.APPLICATION_JSON,
+          () ->
+              OpenApi.document(
+                  info, routes.all().stream().map(r -> toApiRoute(r, streams.get(r))).toList()),
+          List.of());
+    }
+    if (api.docs()) {
+      DocsPage.PATHS.forEach(
+          path -> add(path, contentType(path), () -> DocsPage.content(path), docsHeaders()));
+    }
+  }
+
+  /**
+   * Returns the page at the request's path, or null if there is no such page or the method is not
+   * GET or HEAD.
+   */
+  public @Nullable StaticPage find(HttpRequest request) {
+    if (request.method() != HttpMethods.GET && request.method() != HttpMethods.HEAD) {
+      return null;
+    }
+    String path = request.getUri().getPathString();
+    StaticPage page = pages.get(path);
+    return page == null
+            && path.endsWith("/")
+            && pages.containsKey(path.substring(0, path.length() - 1))
+        ? redirectWithoutSlash(path)
+        : page;
+  }
+
+  /**
+   * Creates a redirect that removes the trailing slash from a page's path. The page's relative
+   * links resolve correctly only without that slash.
+   */
+  private StaticPage redirectWithoutSlash(String path) {
+    String last = path.substring(path.lastIndexOf('/', path.length() - 2) + 1, path.length() - 1);
+    return StaticPage.redirect(
+        "../" + last, observer.route("GET " + path.substring(0, path.length() - 1)));
+  }
+
+  private void add(
+      String path, ContentType type, Supplier<byte[]> content, List<HttpHeader> headers) {
+    boolean overridden =
+        routes.all().stream()
+            .anyMatch(r -> r.method() == RouteMethod.GET && r.template().text().equals(path));
+    if (overridden) {
+      LOG.info(
+          "Not serving the built-in page at GET {}, because a service declares the same route",
+          path);
+      return;
+    }
+    String label = path.startsWith("/docs/") ? "GET /docs" : "GET " + path;
+    pages.put(path, new StaticPage(type, content, headers, observer.route(label)));
+  }
+
+  private static List<ApiSecurity> securitySchemes(IngressSecurity.Auth auth) {
+    List<ApiSecurity> schemes = new ArrayList<>();
+    if (auth.apiKeys().configured()) {
+      schemes.add(new ApiSecurity("apiKey", ApiSecurity.Kind.API_KEY, auth.apiKeys().header()));
+    }
+    if (auth.jwt().isPresent()) {
+      schemes.add(new ApiSecurity("bearer", ApiSecurity.Kind.JWT, ""));
+    }
+    return schemes;
+  }
+
+  public static ApiRoute toApiRoute(Route<?> route, @Nullable RouteStream stream) {
+    return new ApiRoute(
+        route.method().name(),
+        route.template().text(),
+        route.contract().name(),
+        route.contract().protocol(),
+        route.operation(),
+        route.parameters(),
+        List.copyOf(route.query()),
+        route.method().takesBody(),
+        stream == null ? Optional.empty() : stream.lastEventId(),
+        route.request(),
+        route.response());
+  }
+
+  private static List<HttpHeader> docsHeaders() {
+    return List.of(
+        RawHeader.create("Content-Security-Policy", DocsPage.POLICY),
+        RawHeader.create("Referrer-Policy", "no-referrer"));
+  }
+
+  private static ContentType contentType(String path) {
+    if (path.endsWith(".js")) {
+      return ContentTypes.create(MediaTypes.APPLICATION_JAVASCRIPT, HttpCharsets.UTF_8);
+    }
+    return path.endsWith(".css")
+        ? ContentTypes.create(MediaTypes.TEXT_CSS, HttpCharsets.UTF_8)
+        : ContentTypes.TEXT_HTML_UTF8;
+  }
+}

@@ -1,0 +1,107 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.request.RequestBody;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Adapts a request body to the streaming argument of an operation. */
+final class RequestBodyStream {
+
+  private final RequestBody bodies;
+  private final OpenStream stream;
+  private final CompletableFuture<Object> bodyFailure = new CompletableFuture<>();
+  private final Source<Object, NotUsed> elements;
+
+  RequestBodyStream(
+      RequestBody bodies,
+      RequestMessages messages,
+      RequestExchange exchange,
+      Route<?> route,
+      OpenStream stream) {
+    this.bodies = bodies;
+    this.stream = stream;
+    this.elements =
+        bodies
+            .elements(
+                exchange,
+                (json, number) -> {
+                  Object element = messages.readElement(route, json, "Line " + number);
+                  stream.recordElementReceived(json.length);
+                  return element;
+                },
+                bodyFailure)
+            .via(stream.throttle());
+  }
+
+  Source<Object, NotUsed> elements() {
+    return elements;
+  }
+
+  /**
+   * Returns a stage that completes with the service's reply, or fails if the request stream fails
+   * first. In that case the call is canceled, because its reply would be based on incomplete input.
+   */
+  CompletionStage<Object> replyOrBodyFailure(CompletionStage<Object> reply) {
+    CompletableFuture<Object> result = new CompletableFuture<>();
+    stream.setAbortHandler(
+        abort -> bodyFailure.completeExceptionally(new InvalidRequestException(abort.problem())));
+    // Register this callback first. A failed request stream also fails the call, and the client
+    // should receive the stream's error, which is more specific.
+    var unusedFailure =
+        bodyFailure.whenComplete(
+            (ignored, failure) -> {
+              if (failure != null) {
+                // Abort the stream first, so that this problem is recorded as the reason before any
+                // resulting failure is. Aborting also ends the reply stream.
+                ProblemDetails problem = problem(failure).afterCall();
+                stream.abort(outcome(problem), problem);
+                if (result.completeExceptionally(new InvalidRequestException(problem))) {
+                  cancel(reply);
+                }
+              }
+            });
+    var unusedReply =
+        reply.whenComplete(
+            (value, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(failure);
+              } else {
+                result.complete(value);
+              }
+            });
+    return result;
+  }
+
+  /**
+   * Discards the elements that the service has not consumed. Called when the response is available.
+   */
+  void discardRemaining() {
+    bodies.discardElements(elements);
+  }
+
+  private static void cancel(CompletionStage<Object> reply) {
+    if (reply instanceof CompletableFuture<Object> future) {
+      future.cancel(false);
+    }
+  }
+
+  private static StreamEnd outcome(ProblemDetails problem) {
+    return problem.status() == 499 ? StreamEnd.CANCELLED : StreamEnd.INVALID;
+  }
+
+  /**
+   * Returns the problem of a failed request stream, which always fails with an {@link
+   * InvalidRequestException}.
+   */
+  private static ProblemDetails problem(Throwable failure) {
+    return ((InvalidRequestException) failure).problem();
+  }
+}

@@ -1,0 +1,188 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.codec.CodecException;
+import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.JsonProblem;
+import io.actormesh.runtime.codec.MessageValidator;
+import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.route.Route;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes messages from the path, query and body of requests, and encodes replies as response
+ * bodies.
+ */
+public final class RequestMessages {
+
+  private final JsonMessages json;
+  private final RequestParameters requestParameters;
+
+  public RequestMessages(IngressSettings settings, MessageValidator validator) {
+    this.json = new JsonMessages(validator);
+    this.requestParameters = new RequestParameters(settings);
+  }
+
+  /**
+   * Returns the values of the path and query parameters and of the bound headers and cookies, keyed
+   * by the name of the message component.
+   *
+   * @throws InvalidRequestException if the query contains a parameter that the route does not
+   *     accept
+   */
+  public Map<String, List<String>> parameters(
+      Route<?> route, List<String> values, HttpRequest request) {
+    return parameters(route, route.query(), values, request);
+  }
+
+  /**
+   * Returns the values of the path and query parameters. The given query parameter names are
+   * accepted instead of the names that the route declares.
+   */
+  public Map<String, List<String>> parameters(
+      Route<?> route, Set<String> query, List<String> values, HttpRequest request) {
+    return requestParameters.read(route, query, values, request);
+  }
+
+  /**
+   * Rejects a request that has a body although its route accepts none, so that the data is not
+   * silently ignored. A body of unknown length may be empty, so it is checked after it has been
+   * read.
+   */
+  public void checkBody(Route<?> route, HttpRequest request) {
+    if (request.entity().getContentLengthOption().orElse(0) > 0) {
+      checkBody(route, 1);
+    }
+  }
+
+  private static void checkBody(Route<?> route, int bytes) {
+    if (bytes > 0 && !route.method().takesBody()) {
+      throw invalid(
+          route.label()
+              + " does not accept a request body. Use path and query parameters instead.");
+    }
+  }
+
+  /**
+   * Decodes a message from the request body and parameters.
+   *
+   * @throws InvalidRequestException if the message is invalid; the problem contains the JSON path
+   *     of the invalid value
+   */
+  public <C> C read(Route<C> route, byte[] body, Map<String, List<String>> parameters) {
+    return read(route, body, parameters, null);
+  }
+
+  /**
+   * Decodes a message from the request body and parameters, with {@code argument} as the
+   * operation's input stream.
+   */
+  public <C> C read(
+      Route<C> route,
+      byte[] body,
+      Map<String, List<String>> parameters,
+      @Nullable Source<?, NotUsed> argument) {
+    checkBody(route, body.length);
+    try {
+      return json.read(
+          route.operation(),
+          route.request().json(),
+          withoutByteOrderMark(body),
+          parameters,
+          null,
+          argument);
+    } catch (JsonProblem e) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(FailureCode.BAD_REQUEST, String.valueOf(e.getMessage()) + ".")
+              .path(e.path()));
+    }
+  }
+
+  /**
+   * Encodes a reply as JSON.
+   *
+   * @throws InvalidRequestException if the reply cannot be serialized
+   */
+  public <C> byte[] write(Route<C> route, Object reply) {
+    try {
+      return json.writeReply(route.operation(), reply);
+    } catch (CodecException e) {
+      throw notSerializable(e);
+    }
+  }
+
+  /**
+   * Encodes a reply, or a part of it, as JSON.
+   *
+   * @throws InvalidRequestException if the value cannot be serialized
+   */
+  byte[] writeValue(Shape shape, Object value) {
+    try {
+      return json.writeValue(shape, value);
+    } catch (CodecException e) {
+      throw notSerializable(e);
+    }
+  }
+
+  /**
+   * Decodes one element of an operation's input stream.
+   *
+   * @param location the position of the element for use in error messages, such as {@code Line 7}
+   * @throws InvalidRequestException if the element is invalid; the problem contains the JSON path
+   *     of the invalid value
+   */
+  public Object readElement(Route<?> route, byte[] element, String location) {
+    try {
+      return json.readArgumentElement(route.operation(), withoutByteOrderMark(element));
+    } catch (JsonProblem e) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(FailureCode.BAD_REQUEST, location + ": " + e.getMessage() + ".")
+              .path(e.path()));
+    }
+  }
+
+  /**
+   * Encodes one element of a streaming reply as JSON.
+   *
+   * @throws InvalidRequestException if the element cannot be serialized
+   */
+  public byte[] writeElement(Route<?> route, Object element) {
+    try {
+      return json.writeElement(route.operation(), element);
+    } catch (CodecException e) {
+      throw notSerializable(e);
+    }
+  }
+
+  /**
+   * Strips a leading byte order mark, which Windows tools often write. RFC 8259, section 8.1,
+   * allows parsers to ignore it.
+   */
+  private static byte[] withoutByteOrderMark(byte[] json) {
+    boolean hasBom =
+        json.length >= 3
+            && json[0] == (byte) 0xEF
+            && json[1] == (byte) 0xBB
+            && json[2] == (byte) 0xBF;
+    return hasBom ? Arrays.copyOfRange(json, 3, json.length) : json;
+  }
+
+  private static InvalidRequestException notSerializable(CodecException e) {
+    return new InvalidRequestException(
+        ProblemDetails.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(e.getMessage())));
+  }
+
+  private static InvalidRequestException invalid(String detail) {
+    return new InvalidRequestException(ProblemDetails.of(FailureCode.BAD_REQUEST, detail));
+  }
+}

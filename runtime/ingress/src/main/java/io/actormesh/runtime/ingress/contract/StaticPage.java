@@ -1,0 +1,109 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A static page that the ingress itself serves. Its response is created on first use and cached.
+ */
+public final class StaticPage {
+
+  private final ContentType type;
+  private final Supplier<byte[]> content;
+  private final List<HttpHeader> headers;
+  private final RouteObserver observer;
+  private volatile @Nullable HttpResponse cachedResponse;
+  private @Nullable HttpResponse redirectResponse;
+
+  StaticPage(
+      ContentType type,
+      Supplier<byte[]> content,
+      List<HttpHeader> headers,
+      RouteObserver observer) {
+    this.type = type;
+    this.content = content;
+    this.headers = List.copyOf(headers);
+    this.observer = observer;
+  }
+
+  /**
+   * Creates a page that redirects permanently to the given location, which is relative to the
+   * requested path.
+   */
+  static StaticPage redirect(String location, RouteObserver observer) {
+    StaticPage page =
+        new StaticPage(ContentTypes.TEXT_HTML_UTF8, () -> new byte[0], List.of(), observer);
+    page.redirectResponse =
+        HttpResponse.create()
+            .withStatus(StatusCodes.MOVED_PERMANENTLY)
+            .addHeader(RawHeader.create("Location", location));
+    return page;
+  }
+
+  public RouteObserver observer() {
+    return observer;
+  }
+
+  /** Returns the page, or a 304 response if the client's cached copy is up to date. */
+  public HttpResponse respond(HttpRequest request) {
+    if (redirectResponse != null) {
+      return redirectResponse;
+    }
+    HttpResponse fullResponse = response();
+    String tag = fullResponse.getHeader("ETag").map(HttpHeader::value).orElse("");
+    Optional<String> ifNoneMatch = request.getHeader("If-None-Match").map(HttpHeader::value);
+    return ifNoneMatch.isPresent()
+            && (ifNoneMatch.get().contains(tag) || ifNoneMatch.get().equals("*"))
+        ? fullResponse.withEntity(HttpEntities.EMPTY).withStatus(StatusCodes.NOT_MODIFIED)
+        : fullResponse;
+  }
+
+  private HttpResponse response() {
+    HttpResponse response = cachedResponse;
+    if (response == null) {
+      // Concurrent first requests may each create the response, which is harmless because the
+      // results are equal.
+      response = createResponse();
+      cachedResponse = response;
+    }
+    return response;
+  }
+
+  private HttpResponse createResponse() {
+    byte[] bytes = content.get();
+    List<HttpHeader> all = new ArrayList<>(headers);
+    all.add(RawHeader.create("ETag", "\"" + digest(bytes) + "\""));
+    // Clients may cache the page but must revalidate it, because it can change when the node is
+    // upgraded.
+    all.add(RawHeader.create("Cache-Control", "no-cache"));
+    all.add(RawHeader.create("X-Content-Type-Options", "nosniff"));
+    return HttpResponse.create()
+        .withEntity(HttpEntities.create(type, ByteString.fromArrayUnsafe(bytes)))
+        .withHeaders(all);
+  }
+
+  private static String digest(byte[] bytes) {
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
+      return HexFormat.of().formatHex(hash, 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available", e);
+    }
+  }
+}

@@ -1,0 +1,262 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.stream.StreamEncoder;
+import io.actormesh.runtime.ingress.stream.StreamSettings;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.FlowShape;
+import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.Outlet;
+import org.apache.pekko.stream.stage.AbstractInOutHandler;
+import org.apache.pekko.stream.stage.AsyncCallback;
+import org.apache.pekko.stream.stage.GraphStage;
+import org.apache.pekko.stream.stage.GraphStageLogic;
+import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes stream elements as a response body. Batches small elements, sends heartbeats while the
+ * stream is idle, and writes an error message if the stream fails. Buffers at most one chunk, so
+ * that a client that does not read applies backpressure to the producer.
+ */
+final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
+
+  private static final int MAX_CHUNK_BYTES = 16 * 1024;
+
+  /**
+   * The initial chunk size. The size doubles after each full chunk, up to {@link #MAX_CHUNK_BYTES}.
+   */
+  private static final int INITIAL_CHUNK_BYTES = 1024;
+
+  /**
+   * The delay before a failed response is aborted, which lets the client read the error message
+   * before the connection is closed.
+   */
+  private static final Duration LINGER = Duration.ofSeconds(1);
+
+  private final Inlet<Object> in = Inlet.create("StreamBody.in");
+  private final Outlet<ByteString> out = Outlet.create("StreamBody.out");
+  private final FlowShape<Object, ByteString> shape = FlowShape.of(in, out);
+  private final StreamEncoder encoder;
+  private final OpenStream stream;
+  private final Function<Throwable, ProblemDetails> problems;
+  private final StreamSettings settings;
+  private final Ticker ticker;
+
+  StreamBody(
+      StreamEncoder encoder,
+      OpenStream stream,
+      Function<Throwable, ProblemDetails> problems,
+      StreamSettings settings,
+      Ticker ticker) {
+    this.encoder = encoder;
+    this.stream = stream;
+    this.problems = problems;
+    this.settings = settings;
+    this.ticker = ticker;
+  }
+
+  @Override
+  public FlowShape<Object, ByteString> shape() {
+    return shape;
+  }
+
+  @Override
+  public GraphStageLogic createLogic(Attributes attributes) {
+    return new Logic();
+  }
+
+  private enum Timer {
+    IDLE_CHECK,
+    LINGER_ELAPSED
+  }
+
+  private final class Logic extends TimerGraphStageLogic {
+
+    private ByteArrayOutputStream chunk = new ByteArrayOutputStream(512);
+    private final StreamIdleTimer idleTimer =
+        new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos());
+    private final AsyncCallback<Done> flush = createAsyncCallback(done -> flushSoon());
+    private int chunkLimit = INITIAL_CHUNK_BYTES;
+    private boolean flushing;
+    private long elements;
+    private @Nullable StreamEnd outcome;
+
+    Logic() {
+      super(shape);
+      setHandlers(in, out, new Handler());
+    }
+
+    @Override
+    public void preStart() {
+      if (!stream.claim()) {
+        failStage(new TruncatedResponseException());
+        return;
+      }
+      AsyncCallback<OpenStream.Abort> abortCallback =
+          createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
+      stream.setAbortHandler(abortCallback::invoke);
+      encoder.writePrefix(chunk);
+      idleTimer.recordWrite(0, ticker.nowNanos());
+      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    }
+
+    @Override
+    public void postStop() {
+      stream.recordElementsSent(elements);
+      stream.end(outcome == null ? StreamEnd.CANCELLED : outcome);
+    }
+
+    @Override
+    public void onTimer(Object key) {
+      if (key == Timer.LINGER_ELAPSED) {
+        failStage(new TruncatedResponseException());
+        return;
+      }
+      long now = ticker.nowNanos();
+      if (isAvailable(out)) {
+        if (outcome == null && chunk.size() == 0 && idleTimer.isHeartbeatDue(now)) {
+          chunk.writeBytes(encoder.heartbeat());
+          write();
+        }
+      } else if (idleTimer.isStalled(now)) {
+        outcome = StreamEnd.STALLED;
+        failStage(new TruncatedResponseException());
+        return;
+      }
+      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    }
+
+    private void encode(Object element) {
+      try {
+        encoder.writeElement(element, chunk);
+        elements++;
+      } catch (RuntimeException | StackOverflowError encodingFailure) {
+        endEarly(StreamEnd.FAILED, problems.apply(encodingFailure));
+        return;
+      }
+      if (chunk.size() < chunkLimit) {
+        pull(in);
+      }
+      if (isAvailable(out) && !flushing) {
+        // The flush is deferred so that elements that are already in flight are written in the same
+        // chunk.
+        flushing = true;
+        flush.invoke(Done.getInstance());
+      }
+    }
+
+    private void flushSoon() {
+      flushing = false;
+      if (isAvailable(out) && chunk.size() > 0) {
+        write();
+      }
+    }
+
+    private void write() {
+      push(out, ByteString.fromArrayUnsafe(chunk.toByteArray()));
+      stream.recordBytesSent(chunk.size());
+      idleTimer.recordWrite(chunk.size(), ticker.nowNanos());
+      if (chunk.size() >= chunkLimit) {
+        chunkLimit = Math.min(MAX_CHUNK_BYTES, 2 * chunkLimit);
+      }
+      if (chunk.size() > 2 * MAX_CHUNK_BYTES) {
+        // Allocate a new buffer. reset() would keep the capacity needed by one large element for
+        // the life of the stream.
+        chunk = new ByteArrayOutputStream(MAX_CHUNK_BYTES);
+      } else {
+        chunk.reset();
+      }
+
+      stream.recordElementsSent(elements);
+      elements = 0;
+      if (outcome == null && !hasBeenPulled(in) && !isClosed(in)) {
+        pull(in);
+      }
+      if (outcome != null && !mustAbort()) {
+        complete(out);
+      }
+    }
+
+    private void endEarly(StreamEnd streamEnd, ProblemDetails problem) {
+      if (outcome == null) {
+        cancel(in);
+        encoder.writeProblem(problem, chunk);
+        end(streamEnd);
+      }
+    }
+
+    private void end(StreamEnd streamEnd) {
+      outcome = streamEnd;
+      if (isAvailable(out)) {
+        finishOutput();
+      }
+    }
+
+    /**
+     * Writes the last buffered chunk after the stream has ended, or terminates the output if
+     * nothing is buffered. Requires downstream demand.
+     */
+    private void finishOutput() {
+      if (chunk.size() > 0) {
+        write();
+      } else if (mustAbort()) {
+        scheduleOnce(Timer.LINGER_ELAPSED, LINGER);
+      } else {
+        complete(out);
+      }
+    }
+
+    private boolean mustAbort() {
+      return outcome != StreamEnd.COMPLETED && encoder.abortsOnFailure();
+    }
+
+    private final class Handler extends AbstractInOutHandler {
+
+      @Override
+      public void onPush() {
+        encode(grab(in));
+      }
+
+      @Override
+      public void onPull() {
+        if (outcome != null) {
+          finishOutput();
+        } else if (chunk.size() > 0) {
+          write();
+        } else if (!hasBeenPulled(in)) {
+          pull(in);
+        }
+      }
+
+      @Override
+      public void onUpstreamFinish() {
+        if (outcome == null) {
+          encoder.writeSuffix(chunk);
+          end(StreamEnd.COMPLETED);
+        }
+      }
+
+      @Override
+      public void onUpstreamFailure(Throwable failure) {
+        OpenStream.Abort abort = stream.abortReason();
+        if (abort == null) {
+          endEarly(StreamEnd.FAILED, problems.apply(failure));
+        } else {
+          // The upstream failure is a consequence of the abort, so the reason for the abort is
+          // reported instead.
+          endEarly(abort.end(), abort.problem());
+        }
+      }
+    }
+  }
+}

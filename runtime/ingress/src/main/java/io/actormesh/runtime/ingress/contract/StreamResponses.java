@@ -1,0 +1,154 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.ingress.request.RequestCompletion;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.route.RouteStream;
+import io.actormesh.runtime.ingress.stream.JsonArrayEncoder;
+import io.actormesh.runtime.ingress.stream.NdjsonEncoder;
+import io.actormesh.runtime.ingress.stream.SseEncoder;
+import io.actormesh.runtime.ingress.stream.StreamEncoder;
+import io.actormesh.runtime.ingress.stream.StreamMedia;
+import io.actormesh.runtime.ingress.stream.StreamSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds streamed responses. */
+public final class StreamResponses {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StreamResponses.class);
+
+  /** The time after which a stream is abandoned if the HTTP server has not started to send it. */
+  private static final Duration UNREAD_TIMEOUT = Duration.ofSeconds(10);
+
+  // nginx and similar proxies buffer a response unless X-Accel-Buffering disables that.
+  private static final List<HttpHeader> HEADERS =
+      List.of(
+          RawHeader.create("Cache-Control", "no-cache"),
+          RawHeader.create("X-Accel-Buffering", "no"),
+          RawHeader.create("Vary", "Accept"));
+
+  private final ActorSystem<?> system;
+  private final RequestMessages messages;
+  private final RequestCompletion completion;
+  private final StreamSettings settings;
+  private final Ticker ticker;
+
+  public StreamResponses(
+      ActorSystem<?> system,
+      RequestMessages messages,
+      RequestCompletion completion,
+      StreamSettings settings,
+      Ticker ticker) {
+    this.system = system;
+    this.messages = messages;
+    this.completion = completion;
+    this.settings = settings;
+    this.ticker = ticker;
+  }
+
+  /** Returns a response with the headers of a stream and an empty body. */
+  static HttpResponse headResponse(StreamMedia media) {
+    return chunkedResponse(media, Source.empty());
+  }
+
+  /** Returns a response that streams the elements of a reply. */
+  HttpResponse response(
+      RequestExchange exchange,
+      Route<?> route,
+      RouteStream stream,
+      StreamMedia media,
+      OpenStream openStream,
+      Object reply) {
+    Source<Object, NotUsed> elements = elements(reply);
+    abandonIfUnread(openStream, elements);
+    StreamEncoder encoder = newEncoder(exchange, route, stream, media);
+    return chunkedResponse(
+        media,
+        elements
+            .via(openStream.throttle())
+            .via(new StreamBody(encoder, openStream, problemMapper(exchange), settings, ticker)));
+  }
+
+  @SuppressWarnings("unchecked") // The reply of a streaming operation is always a Source.
+  static Source<Object, NotUsed> elements(Object reply) {
+    return (Source<Object, NotUsed>) reply;
+  }
+
+  /**
+   * Returns a function that converts the failure of a running stream to the problem details that
+   * are sent to the client.
+   */
+  Function<Throwable, ProblemDetails> problemMapper(RequestExchange exchange) {
+    return failure -> {
+      boolean typed =
+          failure instanceof MeshFailure
+              || failure instanceof InvalidRequestException
+              || failure instanceof CompletionException
+              || failure instanceof Error;
+      return completion.problem(
+          exchange, typed ? failure : new InvalidRequestException(serviceFailure(failure)));
+    };
+  }
+
+  /**
+   * Abandons the stream if the HTTP server never runs it. The server silently drops a response
+   * whose client has disconnected. A closed connection is detected immediately, and a timeout
+   * covers all other cases.
+   */
+  void abandonIfUnread(OpenStream openStream, Source<Object, NotUsed> elements) {
+    Cancellable timeout =
+        system
+            .scheduler()
+            .scheduleOnce(UNREAD_TIMEOUT, openStream::abandon, system.executionContext());
+    openStream.awaitReader(() -> elements.runWith(Sink.cancelled(), system), timeout);
+  }
+
+  private StreamEncoder newEncoder(
+      RequestExchange exchange, Route<?> route, RouteStream stream, StreamMedia media) {
+    Function<Object, byte[]> json = element -> messages.writeElement(route, element);
+    String requestId = exchange.head.requestId();
+    return switch (media) {
+      case NDJSON, JSON_LINES -> new NdjsonEncoder(json, requestId);
+      case EVENTS -> new SseEncoder(json, stream, requestId, settings.retry());
+      case JSON_ARRAY -> new JsonArrayEncoder(json);
+    };
+  }
+
+  private static HttpResponse chunkedResponse(StreamMedia media, Source<ByteString, NotUsed> body) {
+    return HttpResponse.create()
+        .withEntity(HttpEntities.createChunked(media.contentType(), body))
+        .withHeaders(HEADERS);
+  }
+
+  /**
+   * Logs an exception from the service and returns a generic problem, because the exception's
+   * message must not be exposed to clients.
+   */
+  private static ProblemDetails serviceFailure(Throwable failure) {
+    LOG.warn("The reply stream of a service failed", failure);
+    return ProblemDetails.of(
+        FailureCode.SERVICE_FAILED,
+        "The service's reply stream failed. See this node's log for the cause.");
+  }
+}

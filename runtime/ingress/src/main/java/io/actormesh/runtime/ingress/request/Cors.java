@@ -1,0 +1,210 @@
+package io.actormesh.runtime.ingress.request;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.ClientAddresses;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements cross-origin resource sharing (CORS) as specified by the Fetch standard. Immutable.
+ */
+public final class Cors {
+
+  private static final String ANY = "*";
+  private static final HttpHeader VARY = RawHeader.create("Vary", "Origin");
+  private static final HttpHeader VARY_PREFLIGHT =
+      RawHeader.create(
+          "Vary", "Origin, Access-Control-Request-Method, Access-Control-Request-Headers");
+
+  private final IngressSecurity.Cors settings;
+  private final boolean allowsAnyOrigin;
+  private final List<HttpHeader> preflightHeaders;
+  private final List<HttpHeader> responseHeaders;
+
+  public Cors(IngressSecurity.Cors settings) {
+    this.settings = settings;
+    this.allowsAnyOrigin = settings.origins().contains(ANY);
+    this.preflightHeaders =
+        List.of(
+            listHeader("Access-Control-Allow-Methods", settings.methods()),
+            listHeader("Access-Control-Allow-Headers", settings.headers()),
+            RawHeader.create(
+                "Access-Control-Max-Age", Long.toString(settings.maxAge().toSeconds())));
+    this.responseHeaders =
+        settings.exposedHeaders().isEmpty()
+            ? List.of()
+            : List.of(listHeader("Access-Control-Expose-Headers", settings.exposedHeaders()));
+  }
+
+  /** Returns whether CORS is enabled, which is the case if at least one origin is allowed. */
+  public boolean isEnabled() {
+    return !settings.origins().isEmpty();
+  }
+
+  /**
+   * Adds the CORS headers for the request's origin to the response.
+   *
+   * @return whether the request is a preflight request from an allowed origin, which needs no
+   *     further processing
+   */
+  public boolean addResponseHeaders(RequestExchange exchange) {
+    HttpRequest request = exchange.request;
+    String origin =
+        exchange.rejectedLine == null ? header(request, "origin") : exchange.rejectedOrigin;
+    boolean preflight =
+        origin != null
+            && request.method() == HttpMethods.OPTIONS
+            && header(request, "access-control-request-method") != null;
+    exchange.addResponseHeader(preflight ? VARY_PREFLIGHT : VARY);
+    if (origin == null || !allows(origin)) {
+      return false;
+    }
+    allowOriginHeaders(origin).forEach(exchange::addResponseHeader);
+    (preflight ? preflightHeaders : responseHeaders).forEach(exchange::addResponseHeader);
+    return preflight;
+  }
+
+  /**
+   * Returns the CORS response headers for a request from the given origin, which is null if the
+   * request has no {@code Origin} header.
+   */
+  public List<HttpHeader> headers(@Nullable String origin) {
+    List<HttpHeader> headers = new ArrayList<>();
+    if (isEnabled()) {
+      headers.add(VARY);
+      if (origin != null && allows(origin)) {
+        headers.addAll(allowOriginHeaders(origin));
+        headers.addAll(responseHeaders);
+      }
+    }
+    return headers;
+  }
+
+  private List<HttpHeader> allowOriginHeaders(String origin) {
+    HttpHeader allowed =
+        RawHeader.create("Access-Control-Allow-Origin", allowsAnyOrigin ? ANY : origin);
+    return settings.credentials()
+        ? List.of(allowed, RawHeader.create("Access-Control-Allow-Credentials", "true"))
+        : List.of(allowed);
+  }
+
+  /**
+   * Rejects a cross-origin WebSocket handshake unless its origin is allowed. Browsers send no
+   * preflight request for WebSockets, so the ingress must check the origin itself, even if CORS is
+   * disabled. A client that sends no {@code Origin} header is not a browser and is allowed.
+   *
+   * @param proxies the proxies whose {@code X-Forwarded-Host} header is trusted
+   * @throws InvalidRequestException if the origin is not allowed
+   */
+  public void requireAllowedOrigin(HttpRequest request, ClientAddresses proxies) {
+    String origin = header(request, "origin");
+    if (origin == null || allows(origin)) {
+      return;
+    }
+    String host = header(request, "host");
+    if (!isSameOrigin(origin, request, proxies)) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(
+              FailureCode.FORBIDDEN,
+              "Origin "
+                  + origin
+                  + " is not allowed to connect to "
+                  + host
+                  + ". If a proxy rewrites the Host header, configure it to preserve the header, or"
+                  + " to send X-Forwarded-Host and add it to ingress.trusted-proxies. If the page"
+                  + " belongs to another site, add its origin to ingress.cors.origins."));
+    }
+  }
+
+  /**
+   * Returns whether the page that initiated a request is allowed to use the user's cookies. A
+   * missing {@code Origin} header is not sufficient, because browsers omit it not only from
+   * same-origin GET requests but also from cross-site requests for images and links.
+   */
+  public boolean mayUseCookies(HttpRequest request, ClientAddresses proxies) {
+    String origin = header(request, "origin");
+    if (origin == null) {
+      String site = header(request, "sec-fetch-site");
+      return site == null
+          ? "text/event-stream".equals(header(request, "accept"))
+          : site.equals("same-origin") || site.equals("none");
+    }
+    return isSameOrigin(origin, request, proxies) || (settings.credentials() && allows(origin));
+  }
+
+  private static boolean isSameOrigin(String origin, HttpRequest request, ClientAddresses proxies) {
+    String forwarded =
+        proxies.isFromTrustedProxy(request) ? header(request, "x-forwarded-host") : null;
+    return isSameOrigin(origin, header(request, "host")) || isSameOrigin(origin, forwarded);
+  }
+
+  public boolean allows(String origin) {
+    if (allowsAnyOrigin) {
+      return true;
+    }
+    String lower = origin.toLowerCase(Locale.ROOT);
+    for (String allowed : settings.origins()) {
+      if (matches(allowed, lower)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean matches(String allowed, String origin) {
+    int star = allowed.indexOf(ANY);
+    if (star < 0) {
+      return allowed.equals(origin);
+    }
+    String scheme = allowed.substring(0, star);
+    String suffix = allowed.substring(star + 1);
+    int from = scheme.length();
+    int to = origin.length() - suffix.length();
+    return to > from
+        && origin.startsWith(scheme)
+        && origin.endsWith(suffix)
+        && isHostLabels(origin, from, to);
+  }
+
+  /**
+   * Returns whether the given substring of the origin consists only of host name labels. This
+   * prevents a wildcard in an allowed origin from matching user information, a port or a path.
+   */
+  private static boolean isHostLabels(String origin, int from, int to) {
+    for (int i = from; i < to; i++) {
+      char c = origin.charAt(i);
+      boolean label = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
+      if (!label) {
+        return false;
+      }
+    }
+    return origin.charAt(from) != '.';
+  }
+
+  private static boolean isSameOrigin(String origin, @Nullable String host) {
+    int authority = origin.indexOf("://");
+    return host != null && authority > 0 && origin.substring(authority + 3).equalsIgnoreCase(host);
+  }
+
+  private static @Nullable String header(HttpRequest request, String lowercaseName) {
+    for (HttpHeader header : request.getHeaders()) {
+      if (header.lowercaseName().equals(lowercaseName)) {
+        return header.value();
+      }
+    }
+    return null;
+  }
+
+  private static HttpHeader listHeader(String name, List<String> values) {
+    return RawHeader.create(name, String.join(", ", values));
+  }
+}

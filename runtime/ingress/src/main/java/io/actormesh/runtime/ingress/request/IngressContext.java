@@ -1,0 +1,85 @@
+package io.actormesh.runtime.ingress.request;
+
+import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.throttle.share.SharedLimit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The parts of an ingress that its {@linkplain IngressExtension extensions} use. */
+public final class IngressContext {
+
+  private final ActorSystem<?> system;
+  private final IngressSettings settings;
+  private final IngressWiring wiring;
+  private final List<ExposedService<?>> services;
+  private final AccessRules accessRules;
+  private final Map<String, BooleanSupplier> proxiedGrpcServices = new HashMap<>();
+
+  public final RequestCompletion completion;
+  public final RequestBody bodies;
+  final OpenStreams streams;
+  public final PriorityReserve reserve;
+  public final CallHeaderParser headerParser;
+  public final IdempotencyKeyHeader idempotencyKeys;
+  public final String caller;
+
+  public IngressContext(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      IngressWiring wiring,
+      Collection<? extends ExposedService<?>> services,
+      SharedLimit limiter,
+      RequestCompletion completion,
+      RequestBody bodies,
+      OpenStreams streams) {
+    this.system = system;
+    this.settings = settings;
+    this.wiring = wiring;
+    this.services = List.copyOf(services);
+    this.accessRules = new AccessRules(settings.security(), ExposedService.guardedRoutes(services));
+    this.completion = completion;
+    this.bodies = bodies;
+    this.streams = streams;
+    this.reserve = new PriorityReserve(limiter, wiring.gateway());
+    this.headerParser = new CallHeaderParser(settings);
+    this.idempotencyKeys = new IdempotencyKeyHeader(wiring.observer());
+    this.caller = MeshCaller.ingress(wiring.node());
+  }
+
+  public ActorSystem<?> system() {
+    return system;
+  }
+
+  public IngressSettings settings() {
+    return settings;
+  }
+
+  public IngressWiring wiring() {
+    return wiring;
+  }
+
+  /** Returns the services that the node exposes. */
+  public List<ExposedService<?>> services() {
+    return services;
+  }
+
+  /** Announces a proxied gRPC service and its availability to the extensions that start later. */
+  public void addProxiedGrpcService(String fullName, BooleanSupplier available) {
+    proxiedGrpcServices.put(fullName, available);
+  }
+
+  /** Returns the availability of each proxied gRPC service, by its full name. */
+  public Map<String, BooleanSupplier> proxiedGrpcServices() {
+    return Map.copyOf(proxiedGrpcServices);
+  }
+
+  public AccessRules accessRules() {
+    return accessRules;
+  }
+}

@@ -1,0 +1,42 @@
+package io.actormesh.runtime.ingress.request;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.link.LinkLoops;
+import io.actormesh.runtime.policy.SessionPolicy;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dependencies that a node provides to its ingress.
+ *
+ * @param loops the event loops that serve connections
+ * @param node the name of the node; calls from the ingress have the caller name {@code
+ *     ingress@<node>}
+ * @param gateway the gateway for calling services
+ * @param observer the observer that records request metrics
+ * @param ticker the time source for deadlines and latencies
+ * @param clock the wall clock for checking the validity of certificates
+ * @param random the source of trace IDs and request IDs; must be thread-safe
+ * @param baggage supplies the current names of the request headers to propagate with calls
+ * @param sessions returns the sticky session policy for a service name
+ * @param explainAuthorizer checks whether the value of an {@code X-Mesh-Explain} header authorizes
+ *     the client to see routing explanations
+ * @param records writes the access log and creates spans; null if both are disabled
+ */
+public record IngressWiring(
+    LinkLoops loops,
+    String node,
+    CallGateway gateway,
+    IngressObserver observer,
+    Ticker ticker,
+    InstantSource clock,
+    RandomGenerator random,
+    Supplier<PropagatedNames> baggage,
+    Function<String, SessionPolicy> sessions,
+    Function<String, CompletionStage<Boolean>> explainAuthorizer,
+    @Nullable RequestRecords records) {}

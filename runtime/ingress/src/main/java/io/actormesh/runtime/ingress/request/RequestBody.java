@@ -1,0 +1,311 @@
+package io.actormesh.runtime.ingress.request;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.stream.NdjsonElements;
+import io.actormesh.runtime.memory.MemoryBudget;
+import io.actormesh.throttle.share.Claimant;
+import io.actormesh.throttle.stream.ByteLimit;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.MediaType;
+import org.apache.pekko.http.javadsl.model.RequestEntity;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Reads or discards request bodies, subject to size limits and timeouts. */
+public final class RequestBody {
+
+  /**
+   * The maximum amount of a rejected body to read and discard, as a multiple of the body size
+   * limit. A client may lose the response if its stream or connection is closed while it is still
+   * writing.
+   */
+  private static final long DISCARD_FACTOR = 64;
+
+  /** The maximum number of bytes that can arrive in a single chunk. */
+  private static final int MAX_CHUNK_BYTES = 64 * 1024;
+
+  /**
+   * The size in bytes up to which a body is not charged to the memory budget. The concurrency limit
+   * already bounds the total memory of such small bodies.
+   */
+  public static final int UNCOUNTED_BYTES = 1024;
+
+  private static final Set<String> STREAM_SUBTYPES = Set.of("x-ndjson", "ndjson", "jsonl");
+
+  private static final Claimant DISCARDED = Claimant.of(IngressObserver.REJECTED, "", null);
+
+  private final IngressSettings settings;
+  private final Materializer materializer;
+
+  private final MemoryBudget budget;
+  private final RequestCompletion permits;
+
+  public RequestBody(
+      IngressSettings settings,
+      Materializer materializer,
+      MemoryBudget budget,
+      RequestCompletion permits) {
+    this.budget = budget;
+    this.permits = permits;
+    this.settings = settings;
+    this.materializer = materializer;
+  }
+
+  /**
+   * Returns whether the entire body arrived together with the request headers, as small bodies
+   * usually do.
+   */
+  public static boolean isBuffered(HttpRequest request) {
+    return request.entity().isStrict();
+  }
+
+  /**
+   * Validates the declared length, content type and encoding of the body before it is read.
+   *
+   * @throws InvalidRequestException if the body is too large, is not JSON or has an unsupported
+   *     encoding
+   */
+  public void check(HttpRequest request, RequestHead head) {
+    RequestEntity entity = request.entity();
+    if (entity.isKnownEmpty()) {
+      return;
+    }
+    OptionalLong length = entity.getContentLengthOption();
+    if (length.isPresent() && length.getAsLong() > settings.requests().maxBody()) {
+      throw new InvalidRequestException(tooLarge(settings.requests().maxBody()));
+    }
+    // A body of unknown length may turn out to be empty, so its content type is checked after it
+    // has been read.
+    if (length.isPresent()) {
+      checkJson(entity, head);
+    }
+  }
+
+  private static void checkJson(RequestEntity entity, RequestHead head) {
+    if (!isJson(entity.getContentType())) {
+      throw unsupportedMediaType(
+          "Unsupported Content-Type " + entity.getContentType() + " (expected: application/json).");
+    }
+    BodyCoding.check(head);
+  }
+
+  /**
+   * Validates the content type and encoding of a streamed body before it is read.
+   *
+   * @throws InvalidRequestException if the body is not NDJSON or has an unsupported encoding
+   */
+  public void checkStream(HttpRequest request, RequestHead head) {
+    if (request.entity().isKnownEmpty()) {
+      return;
+    }
+    ContentType type = request.entity().getContentType();
+    MediaType media = type.mediaType();
+    boolean ndjson =
+        STREAM_SUBTYPES.contains(media.subType()) && media.mainType().equals("application");
+    if (!ndjson) {
+      throw unsupportedMediaType(
+          "Unsupported Content-Type " + type + " for a stream (expected: application/x-ndjson).");
+    }
+    BodyCoding.check(head);
+  }
+
+  /**
+   * Returns the body of a request for which {@link #isBuffered} is true, or an empty array if there
+   * is no body. The caller must not modify the array.
+   *
+   * @throws InvalidRequestException if the body cannot be decompressed or is too large
+   */
+  public byte[] bytes(RequestExchange exchange) {
+    byte[] body = ((HttpEntity.Strict) exchange.request.entity()).getData().toArrayUnsafe();
+    return decompressAndReserve(exchange, body);
+  }
+
+  private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
+    byte[] decompressed = BodyCoding.decompress(exchange.head, body, settings.requests().maxBody());
+    long size = BodyReservation.decodedSize(decompressed);
+    // A small body of many short values can still be large when it is decoded.
+    if (decompressed.length > UNCOUNTED_BYTES || size > 4 * UNCOUNTED_BYTES) {
+      BodyReservation reservation = reservation(exchange);
+      if (!reservation.tryResize(size)) {
+        throw new InvalidRequestException(reservation.exhausted());
+      }
+      exchange.messageBytes = (int) Math.min(size, Integer.MAX_VALUE);
+    }
+    return decompressed;
+  }
+
+  public BodyReservation reservation(RequestExchange exchange) {
+    BodyReservation reservation = exchange.bodyMemory;
+    if (reservation == null) {
+      reservation = new BodyReservation(budget, exchange.head, exchange);
+      exchange.bodyMemory = reservation;
+    }
+    return reservation;
+  }
+
+  /**
+   * Reads the entire body. During the upload, the request releases its concurrency permit and is
+   * limited only by the memory budget, so that slow uploads do not block other requests.
+   *
+   * @return a stage that fails with {@link InvalidRequestException} if the body is rejected
+   * @throws InvalidRequestException if the body is rejected before it is read
+   */
+  public CompletionStage<byte[]> readFully(RequestExchange exchange) {
+    if (isBuffered(exchange.request)) {
+      return CompletableFuture.completedFuture(bytes(exchange));
+    }
+    BodyReservation reservation = reservation(exchange);
+    if (!reservation.tryStartReading(
+        exchange.request.entity().getContentLengthOption().orElse(0))) {
+      throw new InvalidRequestException(reservation.exhausted());
+    }
+    exchange.bodyConsumed = true;
+    permits.release(exchange);
+    return collect(exchange.request, reservation)
+        .thenApply(
+            body -> {
+              permits.acquire(exchange);
+              Route<?> route = exchange.route;
+              if (body.length > 0
+                  && exchange.attached == null
+                  && (route == null || route.method().takesBody())) {
+                checkJson(exchange.request.entity(), exchange.head);
+              }
+              return decompressAndReserve(exchange, body);
+            });
+  }
+
+  private CompletionStage<byte[]> collect(HttpRequest request, BodyReservation reservation) {
+    return request
+        .entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .via(ByteLimit.flow(maxDiscardedBytes()))
+        .runWith(
+            Sink.fromGraph(
+                new BodyCollector(
+                    settings.requests().maxBody(), settings.requests().bodyTimeout(), reservation)),
+            materializer);
+  }
+
+  /**
+   * Discards an unread body that has not fully arrived. The response should be sent only after the
+   * returned stage completes, because many clients read the response only after sending the entire
+   * request.
+   */
+  public CompletionStage<?> discard(HttpRequest request, RequestHead head) {
+    if (head.expectsContinue() && !head.http2()) {
+      // The client is waiting for "100 Continue", which is sent only when the body is read. If the
+      // body is left unread, the client receives the final response and uploads nothing.
+      return done();
+    }
+    BodyReservation reservation = new BodyReservation(budget, head, DISCARDED);
+    if (!reservation.tryStartDiscarding()) {
+      return done();
+    }
+    CompletionStage<?> dropped =
+        drop(request)
+            .handle(
+                (end, failure) -> {
+                  reservation.close();
+                  return "discarded or aborted";
+                });
+    OptionalLong length = request.entity().getContentLengthOption();
+    boolean tooLong = length.isPresent() && length.getAsLong() > maxDiscardedBytes();
+    return tooLong ? done() : dropped;
+  }
+
+  private CompletionStage<Done> drop(HttpRequest request) {
+    return request
+        .entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .via(ByteLimit.flow(maxDiscardedBytes()))
+        .completionTimeout(settings.requests().bodyTimeout())
+        .runWith(Sink.ignore(), materializer);
+  }
+
+  /**
+   * Returns the body as a stream of elements. The source must be either run once or passed to
+   * {@link #discardElements}.
+   *
+   * @param streamFailure completed exceptionally if the stream is invalid, with the problem to
+   *     report to the client
+   */
+  public Source<Object, NotUsed> elements(
+      RequestExchange exchange,
+      NdjsonElements.LineDecoder line,
+      CompletableFuture<Object> streamFailure) {
+    return exchange
+        .request
+        .entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .mapMaterializedValue(value -> NotUsed.getInstance())
+        .via(BodyCoding.decompressionFlow(exchange.head))
+        .via(
+            new NdjsonElements(
+                line,
+                streamFailure,
+                exchange.request.getAttribute(RequestClient.KEY).orElseThrow().buffers().newClaim(),
+                settings.stream().maxElement(),
+                maxDiscardedBytes(),
+                settings.requests().bodyTimeout()));
+  }
+
+  /**
+   * Reads and discards a request stream that was never consumed, up to the limit on discarded
+   * bytes.
+   */
+  public void discardElements(Source<Object, NotUsed> elements) {
+    elements.runWith(Sink.cancelled(), materializer);
+  }
+
+  /** Returns the maximum number of bytes to discard, which is at least the size of one chunk. */
+  public long maxDiscardedBytes() {
+    return Math.max(DISCARD_FACTOR * settings.requests().maxBody(), MAX_CHUNK_BYTES);
+  }
+
+  static ProblemDetails tooLarge(int limit) {
+    return ProblemDetails.of(
+            FailureCode.BODY_TOO_LARGE,
+            "The request body exceeds the limit of " + limit + " bytes.")
+        .withLimit("ingress.max-body", limit);
+  }
+
+  /**
+   * Returns whether the content type is JSON. The charset parameter is ignored, because JSON is
+   * always UTF-8 (RFC 8259, section 11).
+   */
+  private static boolean isJson(ContentType type) {
+    if (type == ContentTypes.APPLICATION_JSON) {
+      return true;
+    }
+    MediaType media = type.mediaType();
+    boolean application = media.mainType().equals("application");
+    return application && (media.subType().equals("json") || media.subType().endsWith("+json"));
+  }
+
+  private static CompletionStage<?> done() {
+    return CompletableFuture.completedFuture("nothing to wait for");
+  }
+
+  private static InvalidRequestException unsupportedMediaType(String detail) {
+    return new InvalidRequestException(ProblemDetails.of(FailureCode.MEDIA_TYPE, detail));
+  }
+}

@@ -1,0 +1,264 @@
+package io.actormesh.runtime.ingress.server;
+
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.http.IngressTls;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.RouteException;
+import io.actormesh.runtime.ingress.auth.Authenticator;
+import io.actormesh.runtime.ingress.auth.RuleFindings;
+import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
+import io.actormesh.runtime.ingress.http.HttpServer;
+import io.actormesh.runtime.ingress.request.IngressExtension;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.IngressWiring;
+import io.actormesh.runtime.ingress.request.StreamShutdown;
+import io.actormesh.runtime.memory.MemoryUsage;
+import io.actormesh.runtime.telemetry.HardLimitUsage;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * The HTTP ingress of a node, which accepts requests from {@link #start} until {@link #terminate}.
+ * It serves HTTP/1.1 and HTTP/2 (with prior knowledge or by upgrade) on a single port. Thread-safe.
+ */
+public final class Ingress {
+
+  private final ActorSystem<?> system;
+  private final IngressSettings settings;
+  private final HttpServer server;
+  private final IngressParts parts;
+  private final Cancellable sweepTask;
+  private final StreamShutdown streams;
+
+  private Ingress(IngressParts parts, HttpServer server) {
+    this.parts = parts;
+    this.system = parts.system;
+    this.settings = parts.settings;
+    this.server = server;
+    this.streams = new StreamShutdown(system, parts.streams, parts.wiring.ticker());
+    parts.tls.ifPresent(loaded -> loaded.watch(system));
+    Duration sweep = settings.connections().sweepInterval();
+    this.sweepTask =
+        system
+            .scheduler()
+            .scheduleWithFixedDelay(
+                sweep,
+                sweep,
+                () -> {
+                  parts.clients.sweep();
+                  server.sweep();
+                },
+                system.executionContext());
+  }
+
+  /** Starts an ingress that serves only generated routes. */
+  public static CompletionStage<Ingress> start(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      Collection<? extends ExposedService<?>> services,
+      IngressWiring wiring) {
+    return start(system, settings, services, List.of(), wiring);
+  }
+
+  /** Starts an ingress whose only extensions are those on the class path. */
+  public static CompletionStage<Ingress> start(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      Collection<? extends ExposedService<?>> services,
+      List<Route> applicationRoutes,
+      IngressWiring wiring) {
+    return start(system, settings, services, applicationRoutes, List.of(), wiring);
+  }
+
+  /**
+   * Starts the ingress.
+   *
+   * @param applicationRoutes the application's Pekko HTTP routes, which receive the requests that
+   *     match no route of a service
+   * @param extensions the sources of further routes, in addition to those on the class path
+   * @return a stage that completes when the port is bound, or fails with an exception whose message
+   *     contains the address
+   * @throws RouteException if the routes of two services conflict
+   */
+  public static CompletionStage<Ingress> start(
+      ActorSystem<?> system,
+      IngressSettings settings,
+      Collection<? extends ExposedService<?>> services,
+      List<Route> applicationRoutes,
+      List<? extends IngressExtension> extensions,
+      IngressWiring wiring) {
+    var parts = new IngressParts(system, settings, services, applicationRoutes, extensions, wiring);
+    var admission =
+        new ConnectionAdmission(
+            system, settings.security(), parts.clients, wiring.observer(), wiring.ticker());
+    String host = settings.listener().host();
+    int port = settings.listener().port();
+    return parts
+        .authorization
+        .start(system)
+        .thenCompose(
+            fetched -> HttpServer.bind(wiring.loops(), host, port, parts.server, admission))
+        .handle(
+            (bound, failure) -> {
+              if (failure != null) {
+                parts.authorization.close();
+                throw new CompletionException(bindFailure(settings, failure));
+              }
+              return new Ingress(parts, bound);
+            });
+  }
+
+  /**
+   * Validates the security settings against the exposed services. Returns findings for problems
+   * such as unreadable files and access rules that match no route.
+   *
+   * @param applicationRoutes whether the node also serves Pekko HTTP routes
+   */
+  public static List<Finding> check(
+      IngressSecurity security,
+      Collection<? extends ExposedService<?>> services,
+      boolean applicationRoutes) {
+    return check(security, services, applicationRoutes, List.of());
+  }
+
+  /** Validates the security settings of a node that also has proxy routes. */
+  public static List<Finding> check(
+      IngressSecurity security,
+      Collection<? extends ExposedService<?>> services,
+      boolean applicationRoutes,
+      List<ProxyRouteSettings> proxied) {
+    List<Finding> findings = new ArrayList<>(Authenticator.check(security.auth()));
+    findings.addAll(
+        new RuleFindings(security, ExposedService.guardedRoutes(services), applicationRoutes)
+            .errors(proxied));
+    return findings;
+  }
+
+  /**
+   * Returns the bound address. If port 0 was configured, the address contains the ephemeral port
+   * that was assigned.
+   */
+  public InetSocketAddress address() {
+    return server.localAddress();
+  }
+
+  /** Returns the bound port. */
+  public int port() {
+    return server.localAddress().getPort();
+  }
+
+  /**
+   * Returns a one-sentence warning for each problem that needs attention while the ingress is
+   * running: a certificate that expires soon, or a failure to reload certificate files, key files
+   * or a JWKS.
+   */
+  public List<String> warnings() {
+    List<String> all = new ArrayList<>(parts.tls.map(IngressTls::warnings).orElse(List.of()));
+    all.addAll(parts.authorization.warnings());
+    return all;
+  }
+
+  /**
+   * Returns the maximum and current numbers of in-flight requests, connections and open streams.
+   */
+  public List<HardLimitUsage> limitUsage() {
+    return List.of(
+        HardLimitUsage.of(parts.limiter),
+        new HardLimitUsage("ingress.max-connections", parts.clients.max(), connections()),
+        HardLimitUsage.of(parts.streamLimit));
+  }
+
+  /** Returns a supplier of usage statistics for each memory budget of the ingress. */
+  public List<Supplier<MemoryUsage>> memoryBudgets() {
+    return List.of(parts.bodyBudget::usage, parts.buffers::usage);
+  }
+
+  /** Returns the number of in-flight requests. */
+  public int inFlight() {
+    return (int) parts.limiter.used();
+  }
+
+  /**
+   * Returns the number of open connections, including connections that are being closed. This
+   * method iterates over all connections.
+   */
+  public int connections() {
+    return parts.clients.count();
+  }
+
+  /** Returns the number of open streams. */
+  public int openStreams() {
+    return streams.openCount();
+  }
+
+  /**
+   * Starts draining. All requests are still served, but every HTTP/1.1 response has a {@code
+   * Connection: close} header, and HTTP/2 clients receive a GOAWAY frame that rejects no streams.
+   * Clients therefore stop using their connections before the ingress closes them. Open streams
+   * continue for a separate grace period, and then end with an error that instructs the client to
+   * reconnect.
+   *
+   * @return a stage that completes when the configured quiet period has elapsed
+   */
+  public CompletionStage<Done> drain() {
+    parts.attached.onDrain();
+    server.startDrain();
+    streams.abortAfter(settings.stream().drainTimeout());
+    CompletableFuture<Done> quietPeriodElapsed = new CompletableFuture<>();
+    system
+        .scheduler()
+        .scheduleOnce(
+            settings.drain().quietPeriod(),
+            () -> quietPeriodElapsed.complete(Done.done()),
+            system.executionContext());
+    return quietPeriodElapsed;
+  }
+
+  /**
+   * Stops the ingress. New connections and requests are no longer accepted, idle connections are
+   * closed immediately, and HTTP/2 clients receive a GOAWAY frame. In-flight requests receive a
+   * response if they complete before the deadline.
+   *
+   * @param hardDeadline the maximum time to wait for in-flight requests before closing their
+   *     connections
+   * @return a stage that completes when all connections are closed
+   */
+  public CompletionStage<Done> terminate(Duration hardDeadline) {
+    parts.authorization.close();
+    return server
+        .unbind()
+        .thenCompose(unbound -> streams.end(hardDeadline))
+        .thenCompose(server::terminate)
+        .whenComplete((closed, failure) -> sweepTask.cancel());
+  }
+
+  /** Calls {@link #drain} and then {@link #terminate} with the configured drain timeout. */
+  public CompletionStage<Done> stop() {
+    return drain().thenCompose(quiet -> terminate(settings.drain().timeout()));
+  }
+
+  private static IllegalStateException bindFailure(IngressSettings settings, Throwable failure) {
+    return new IllegalStateException(
+        "Failed to bind the HTTP ingress to "
+            + settings.listener().host()
+            + ":"
+            + settings.listener().port()
+            + ". The port may already be in use. Set MESH_HTTP_PORT or actormesh.ingress.port to"
+            + " another port, or to 0 for an ephemeral port",
+        StageFailures.unwrap(failure));
+  }
+}

@@ -1,0 +1,93 @@
+package io.actormesh.runtime.ingress.server;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.auth.Authenticator;
+import io.actormesh.runtime.ingress.request.IngressWiring;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the optional request authorizer of an ingress, and schedules the periodic refresh of the
+ * API keys and JWT signing keys.
+ */
+final class IngressAuthorization {
+
+  private final @Nullable RequestAuthorizer authorizer;
+  private final @Nullable Authenticator authenticator;
+  private volatile @Nullable Cancellable refreshTask;
+
+  private IngressAuthorization(
+      @Nullable RequestAuthorizer authorizer, @Nullable Authenticator authenticator) {
+    this.authorizer = authorizer;
+    this.authenticator = authenticator;
+  }
+
+  static IngressAuthorization of(
+      ActorSystem<?> system, IngressSecurity security, RouteTable routes, IngressWiring wiring) {
+    if (!security.hasAccessControl()) {
+      return new IngressAuthorization(null, null);
+    }
+    Authenticator authenticator =
+        Authenticator.open(
+            security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
+    RequestAuthorizer authorizer =
+        new RequestAuthorizer(authenticator, security, routes, wiring.observer());
+    return new IngressAuthorization(authorizer, authenticator);
+  }
+
+  /** Returns the authorizer, or null if authentication and access control are disabled. */
+  @Nullable RequestAuthorizer authorizer() {
+    return authorizer;
+  }
+
+  /**
+   * Fetches the signing keys and schedules their refresh. The returned stage completes after the
+   * first attempt, whether or not it succeeded.
+   */
+  CompletionStage<Boolean> start(ActorSystem<?> system) {
+    Authenticator current = authenticator;
+    if (current == null) {
+      return CompletableFuture.completedFuture(true);
+    }
+    return current
+        .warmUp()
+        .thenApply(
+            fetched -> {
+              Duration period = current.refreshInterval();
+              refreshTask =
+                  system
+                      .scheduler()
+                      .scheduleWithFixedDelay(period, period, current::refresh, dispatcher(system));
+              return fetched;
+            });
+  }
+
+  /** Returns a warning for each key source (API key file or JWKS) that failed to reload. */
+  List<String> warnings() {
+    return authenticator == null ? List.of() : authenticator.warnings();
+  }
+
+  void close() {
+    Cancellable task = refreshTask;
+    if (task != null) {
+      task.cancel();
+    }
+  }
+
+  private static Executor blocking(ActorSystem<?> system) {
+    return dispatcher(system);
+  }
+
+  private static scala.concurrent.ExecutionContextExecutor dispatcher(ActorSystem<?> system) {
+    return system.dispatchers().lookup(DispatcherSelector.blocking());
+  }
+}

@@ -1,0 +1,208 @@
+package io.actormesh.runtime.ingress.server;
+
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.ExposedService;
+import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
+import io.actormesh.runtime.ingress.auth.AuthenticationResult;
+import io.actormesh.runtime.ingress.auth.Authenticator;
+import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.RequestCredentials;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.ingress.observe.IngressObserver;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.AttachedRoute;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.Route;
+import io.actormesh.runtime.ingress.route.RouteMatch;
+import java.util.IdentityHashMap;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates and authorizes requests. This is the only class that reads credentials from
+ * requests. It is not created if both authentication and access control are disabled. Thread-safe.
+ */
+final class RequestAuthorizer {
+
+  private final Authenticator authenticator;
+  private final AccessRules rules;
+  private final BrowserTokens browserTokens;
+  private final IngressObserver observer;
+
+  /** The rules of the routes whose requests all have the same rules. */
+  private final IdentityHashMap<Route<?>, RouteAccess> access = new IdentityHashMap<>();
+
+  RequestAuthorizer(
+      Authenticator authenticator,
+      IngressSecurity security,
+      RouteTable routes,
+      IngressObserver observer) {
+    this.rules = new AccessRules(security, ExposedService.guardedRoutes(routes.services()));
+    this.browserTokens = new BrowserTokens(security);
+    this.authenticator = authenticator;
+    this.observer = observer;
+    routes.all().stream()
+        .filter(route -> !rules.dependOnRequest(route.guarded()))
+        .forEach(route -> access.put(route, rules.of(GuardedRequest.of(route.guarded()))));
+  }
+
+  /**
+   * Authenticates and authorizes a request, and stores the caller's identity in the exchange.
+   *
+   * @return null if the request is authorized immediately; otherwise a stage that completes when
+   *     the request is authorized, or fails with an {@link InvalidRequestException}
+   * @throws InvalidRequestException if the request is rejected immediately
+   */
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange, RouteMatch match) {
+    Route<?> route = match.route();
+    RouteAccess applicable = access.get(route);
+    if (applicable == null) {
+      String method =
+          exchange.request.method() == HttpMethods.HEAD ? "HEAD" : route.method().name();
+      applicable =
+          rules.of(
+              GuardedRequest.of(route.guarded(), method, route.template().expand(match.values())));
+    }
+    return authorize(exchange, route, applicable, authenticate(exchange, route));
+  }
+
+  /**
+   * Authorizes a request for a built-in page, like {@link #authorize(RequestExchange, RouteMatch)}.
+   */
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange) {
+    RouteAccess applicable = rules.ofPublic(GuardedRequest.of(exchange.request));
+    return applicable == null
+        ? null
+        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
+  }
+
+  /**
+   * Authenticates and authorizes a request to an attached route, like {@link
+   * #authorize(RequestExchange, RouteMatch)}. Only credentials in headers are accepted.
+   */
+  @Nullable CompletionStage<?> authorize(RequestExchange exchange, AttachedRoute route) {
+    RouteAccess applicable = route.access(rules, exchange.request);
+    return applicable == null
+        ? null
+        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
+  }
+
+  private @Nullable CompletionStage<?> authorize(
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      RouteAccess applicable,
+      AuthenticationResult result) {
+    if (result instanceof AuthenticationResult.Pending pending) {
+      return pending
+          .result()
+          .thenApply(
+              resolved -> {
+                handleResult(exchange, route, applicable, resolved);
+                return resolved;
+              });
+    }
+    handleResult(exchange, route, applicable, result);
+    return null;
+  }
+
+  private AuthenticationResult authenticate(RequestExchange exchange, Route<?> route) {
+    AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange));
+    return route.isStreaming() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
+        ? browserTokens
+            .find(exchange, route)
+            .map(authenticator::checkBrowserToken)
+            .orElse(byHeaders)
+        : byHeaders;
+  }
+
+  private void handleResult(
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      RouteAccess applicable,
+      AuthenticationResult result) {
+    if (result instanceof AuthenticationResult.Identified known) {
+      checkAccess(exchange, route, applicable, known.caller());
+    } else if (result instanceof AuthenticationResult.Rejected rejected) {
+      throw reject(exchange, rejected.reason());
+    } else {
+      throw new IllegalStateException("Authentication result is still pending");
+    }
+  }
+
+  private void checkAccess(
+      RequestExchange exchange,
+      @Nullable Route<?> route,
+      RouteAccess applicable,
+      AuthenticatedCaller caller) {
+    if (caller.authenticated()) {
+      exchange.identity = caller.identity();
+      exchange.caller = caller;
+    }
+    if (!applicable.allows(caller)) {
+      boolean couldAuthenticate = !authenticator.challenges().isEmpty();
+      boolean missing = !caller.authenticated() && couldAuthenticate;
+      boolean streaming = route != null && route.isStreaming();
+      if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
+        throw reject(exchange, CredentialRejection.CROSS_SITE);
+      }
+      throw reject(exchange, missing ? CredentialRejection.MISSING : CredentialRejection.FORBIDDEN);
+    }
+  }
+
+  private InvalidRequestException reject(RequestExchange exchange, CredentialRejection reason) {
+    observer.onRejected(reason.label());
+    FailureCode code = failureCode(reason);
+    if (code.httpStatus() == 401) {
+      addChallenges(exchange, reason);
+    }
+    return new InvalidRequestException(ProblemDetails.of(code, reason.message()));
+  }
+
+  private void addChallenges(RequestExchange exchange, CredentialRejection reason) {
+    boolean invalidToken =
+        reason != CredentialRejection.MISSING && reason != CredentialRejection.UNKNOWN_KEY;
+    for (String challenge : authenticator.challenges()) {
+      boolean bearer = challenge.startsWith("Bearer");
+      String detail =
+          bearer && invalidToken
+              ? ", error=\"invalid_token\", error_description=\"" + reason.message() + "\""
+              : "";
+      exchange.addResponseHeader(RawHeader.create("WWW-Authenticate", challenge + detail));
+    }
+  }
+
+  private static FailureCode failureCode(CredentialRejection reason) {
+    return switch (reason) {
+      case MISSING -> FailureCode.UNAUTHENTICATED;
+      case EXPIRED -> FailureCode.EXPIRED_CREDENTIALS;
+      case KEYS_UNAVAILABLE -> FailureCode.KEYS_UNAVAILABLE;
+      case FORBIDDEN, CROSS_SITE -> FailureCode.FORBIDDEN;
+      default -> FailureCode.BAD_CREDENTIALS;
+    };
+  }
+
+  private RequestCredentials extractCredentials(RequestExchange exchange) {
+    boolean verify = exchange.attached == null || exchange.attached.verifiesAuthorization();
+    String apiKey = null;
+    String authorization = null;
+    boolean repeated = false;
+    for (HttpHeader header : exchange.request.getHeaders()) {
+      if (verify && header.lowercaseName().equals("authorization")) {
+        repeated |= authorization != null;
+        authorization = header.value();
+      } else if (header.lowercaseName().equalsIgnoreCase(authenticator.apiKeyHeader())) {
+        repeated |= apiKey != null;
+        apiKey = header.value();
+      }
+    }
+    return new RequestCredentials(apiKey, authorization, repeated);
+  }
+}

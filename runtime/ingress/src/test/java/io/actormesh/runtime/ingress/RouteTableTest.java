@@ -1,0 +1,76 @@
+package io.actormesh.runtime.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.route.RouteMatch;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RouteTableTest {
+
+  private final RouteTable table =
+      new RouteTable(
+          List.of(
+              ExposedService.of(
+                  Shop.CONTRACT,
+                  http ->
+                      http.get("/", Shop.FindOrders.class)
+                          .get("/orders/{id}", Shop.GetOrder.class)
+                          .post("/orders/latest", Shop.Greet.class)
+                          .get("/{customer}/orders", Shop.FindOrders.class)
+                          .get("/orders/{id}/x", Shop.GetOrder.class))));
+
+  /**
+   * Matches requests to routes. Each row contains the request method, the request path, the
+   * expected route and the expected path parameter values.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "POST, /shop/greet,     POST /shop/greet,       ''",
+    "GET,  /,               GET /,                  ''",
+    "GET,  /orders/7,       GET /orders/{id},       7",
+    "HEAD, /orders/7,       GET /orders/{id},       7",
+    "POST, /orders/latest,  POST /orders/latest,    ''",
+    "GET,  /orders/latest,  GET /orders/{id},       latest",
+    "GET,  /orders/orders,  GET /orders/{id},       orders",
+    "GET,  /ann/orders,     GET /{customer}/orders, ann",
+    "GET,  /a%2Fb/orders,   GET /{customer}/orders, a/b",
+    "GET,  /orders/7/x,     GET /orders/{id}/x,     7",
+  })
+  void selectsMostSpecificRouteForMethod(String method, String path, String route, String values) {
+    RouteMatch match = table.find(method(method), path);
+
+    assertThat(match.route().label()).isEqualTo(route);
+    assertThat(String.join(",", match.values())).isEqualTo(values);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/orders/latest, 'GET, HEAD, POST, OPTIONS'",
+    "/orders/7,      'GET, HEAD, OPTIONS'",
+    "/shop/greet,    'POST, OPTIONS'",
+  })
+  void reportsAllowedMethodsOfPath(String path, String allow) {
+    assertThat(table.allow(path)).isEqualTo(Optional.of(allow));
+    assertThatThrownBy(() -> table.find(HttpMethods.TRACE, path))
+        .isInstanceOfSatisfying(
+            InvalidRequestException.class, e -> assertThat(e.problem().allow()).isEqualTo(allow));
+  }
+
+  @Test
+  void unknownPathHasNoAllowedMethods() {
+    assertThat(table.allow("/orders")).isEmpty();
+    assertThat(table.allow("/orders/7/y")).isEmpty();
+  }
+
+  private static HttpMethod method(String name) {
+    return HttpMethods.lookup(name).orElseThrow();
+  }
+}
