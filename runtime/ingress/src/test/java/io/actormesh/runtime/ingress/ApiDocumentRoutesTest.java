@@ -64,7 +64,7 @@ class ApiDocumentRoutesTest {
                                     + path.getKey().replaceAll("\\{[^}]*}", "{}"))));
     assertThat(described)
         .containsExactlyInAnyOrderElementsOf(
-            new RouteTable(List.of(Shop.EXPOSED))
+            new ExposedRoutes(List.of(Shop.EXPOSED))
                 .all().stream().map(r -> r.method() + " " + r.template().shape()).toList());
   }
 

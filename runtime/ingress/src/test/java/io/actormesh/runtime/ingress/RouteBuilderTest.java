@@ -111,7 +111,7 @@ class RouteBuilderTest {
     ExposedService<Command> two =
         ExposedService.of(other, http -> http.get("/find/{item}", Find.class));
 
-    assertThatThrownBy(() -> new RouteTable(List.of(one, two)))
+    assertThatThrownBy(() -> new ExposedRoutes(List.of(one, two)))
         .isInstanceOf(RouteException.class)
         .hasMessageContaining("conflicts with GET /find/{item} of stock/find");
   }

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.openapi.ApiInfo;
 import io.actormesh.runtime.ingress.openapi.ApiRoute;
@@ -43,10 +43,11 @@ public final class ApiDocumentRoutes {
   private static final Logger LOG = LoggerFactory.getLogger(ApiDocumentRoutes.class);
 
   private final Map<String, StaticPage> pages = new HashMap<>();
-  private final RouteTable routes;
+  private final ExposedRoutes routes;
   private final IngressObserver observer;
 
-  public ApiDocumentRoutes(IngressSettings settings, RouteTable routes, IngressObserver observer) {
+  public ApiDocumentRoutes(
+      IngressSettings settings, ExposedRoutes routes, IngressObserver observer) {
     this.routes = routes;
     this.observer = observer;
     ApiSettings api = settings.api();

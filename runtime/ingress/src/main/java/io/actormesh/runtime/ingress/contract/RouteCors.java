@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.request.IdempotencyKeyHeader;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.HeaderTemplate;
@@ -19,7 +19,7 @@ public final class RouteCors {
    * headers. The headers of all routes are combined, because a preflight request is not routed.
    */
   public static IngressSecurity.Cors withRouteHeaders(
-      IngressSecurity.Cors settings, RouteTable routes) {
+      IngressSecurity.Cors settings, ExposedRoutes routes) {
     Stream<String> allowed =
         routes.all().stream()
             .flatMap(route -> route.request().headers().stream())

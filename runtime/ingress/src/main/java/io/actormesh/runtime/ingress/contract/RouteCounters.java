@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.route.Route;
@@ -11,7 +11,7 @@ public final class RouteCounters {
 
   private final IdentityHashMap<Route<?>, RouteObserver> byRoute = new IdentityHashMap<>();
 
-  public RouteCounters(RouteTable routes, IngressObserver observer) {
+  public RouteCounters(ExposedRoutes routes, IngressObserver observer) {
     routes.all().forEach(route -> byRoute.put(route, observer.route(route.label())));
   }
 

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.contract;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.OpenStreams;
@@ -51,7 +51,7 @@ public final class StreamRequestHandler {
   private final WebSocketHandler sockets;
 
   public StreamRequestHandler(
-      RouteTable routes,
+      ExposedRoutes routes,
       OpenStreams openStreams,
       RequestBody bodies,
       RequestMessages messages,

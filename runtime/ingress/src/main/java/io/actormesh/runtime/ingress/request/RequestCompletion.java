@@ -7,7 +7,7 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.contract.ReplyResponses;
 import io.actormesh.runtime.ingress.contract.RequestMessages;
 import io.actormesh.runtime.ingress.contract.StaticPage;
@@ -120,12 +120,13 @@ public final class RequestCompletion {
     return complete(exchange, Responses.noContent());
   }
 
-  public HttpResponse options(RequestExchange exchange, RouteTable routes) {
+  public HttpResponse options(RequestExchange exchange, ExposedRoutes routes) {
     String path = exchange.request.getUri().getPathString();
     // Pekko represents "OPTIONS *", which refers to the server as a whole, as an empty path.
     // "OPTIONS /" is treated the same way, because it is HAProxy's default health check.
     boolean serverWide = path.isEmpty() || path.equals("/");
-    Optional<String> server = serverWide ? Optional.of(RouteTable.ALL_METHODS) : Optional.empty();
+    Optional<String> server =
+        serverWide ? Optional.of(ExposedRoutes.ALL_METHODS) : Optional.empty();
     String allow =
         routes
             .allow(path)

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.request.IngressWiring;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class IngressAuthorization {
   }
 
   static IngressAuthorization of(
-      ActorSystem<?> system, IngressSecurity security, RouteTable routes, IngressWiring wiring) {
+      ActorSystem<?> system, IngressSecurity security, ExposedRoutes routes, IngressWiring wiring) {
     if (!security.hasAccessControl()) {
       return new IngressAuthorization(null, null);
     }

@@ -3,7 +3,7 @@ package io.actormesh.runtime.ingress.server;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.RouteTable;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
@@ -58,7 +58,7 @@ final class IngressHandler {
   static final String EXPLAIN_HEADER = "X-Mesh-Explain";
 
   private final IngressWiring wiring;
-  private final RouteTable routes;
+  private final ExposedRoutes routes;
   private final RouteCounters counters;
   private final PriorityReserve reserve;
   private final RequestBody bodies;
@@ -79,7 +79,7 @@ final class IngressHandler {
 
   IngressHandler(
       IngressContext context,
-      RouteTable routes,
+      ExposedRoutes routes,
       RequestMessages messages,
       @Nullable RequestAuthorizer authorizer,
       StreamRequestHandler streams,

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.http.IngressTls;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.RouteTable;
 import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.cluster.ClusterIngress;
@@ -84,7 +84,7 @@ final class IngressParts {
         new ClientConnections(
             settings.connections(), capacity, buffers, wiring.observer(), wiring.ticker());
     streams = new OpenStreams(streamLimit, wiring.ticker());
-    var routes = new RouteTable(services);
+    var routes = new ExposedRoutes(services);
     authorization = IngressAuthorization.of(system, settings.security(), routes, wiring);
     var messages = new RequestMessages(settings, wiring.gateway().validator());
     var completion = new RequestCompletion(limiter, wiring, messages, settings);
@@ -125,7 +125,7 @@ final class IngressParts {
   }
 
   private StreamRequestHandler streamHandler(
-      RouteTable routes,
+      ExposedRoutes routes,
       RequestBody bodies,
       RequestMessages messages,
       RequestCompletion completion) {

@@ -2,8 +2,8 @@ package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.ingress.RouteTable;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
@@ -43,7 +43,7 @@ final class RequestAuthorizer {
   RequestAuthorizer(
       Authenticator authenticator,
       IngressSecurity security,
-      RouteTable routes,
+      ExposedRoutes routes,
       IngressObserver observer) {
     this.rules = new AccessRules(security, ExposedService.guardedRoutes(routes.services()));
     this.browserTokens = new BrowserTokens(security);

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RouteTableTest {
+class ExposedRoutesTest {
 
-  private final RouteTable table =
-      new RouteTable(
+  private final ExposedRoutes table =
+      new ExposedRoutes(
           List.of(
               ExposedService.of(
                   Shop.CONTRACT,

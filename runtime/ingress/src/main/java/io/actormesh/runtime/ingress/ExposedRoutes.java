@@ -30,7 +30,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
-public final class RouteTable {
+public final class ExposedRoutes {
 
   /**
    * The {@code Allow} header value for the server as a whole, which lists all supported methods.
@@ -51,7 +51,7 @@ public final class RouteTable {
    *
    * @throws RouteException if the routes of two services conflict
    */
-  public RouteTable(Collection<? extends ExposedService<?>> exposed) {
+  public ExposedRoutes(Collection<? extends ExposedService<?>> exposed) {
     RouteFindings findings = new RouteFindings();
     RouteConflicts conflicts = new RouteConflicts(findings);
     for (ExposedService<?> service : exposed) {
