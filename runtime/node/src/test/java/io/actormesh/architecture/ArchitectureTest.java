@@ -178,21 +178,22 @@ class ArchitectureTest {
 
   /** The dependencies that close a known cycle: the origins of each target. Do not add to them. */
   private static final Map<String, String> KNOWN_CYCLES =
-      Map.of(
-          "ingress",
-          "ingress.(application|auth|cluster|connection|http|proxy|route|stream)",
-          "ingress.route",
-          "ingress.(openapi|problem)",
-          "link",
-          "link.(frame|stream)",
-          "events.topic",
-          "events",
-          "state.view",
-          "state");
+      Map.of("link", "link.(frame|stream)", "events.topic", "events", "state.view", "state");
 
   @ArchTest
   static final ArchRule NO_CYCLES_BETWEEN_SUBPACKAGES =
       exceptKnownCycles(slices().matching("io.actormesh.runtime.(**)").should().beFreeOfCycles());
+
+  @ArchTest
+  static final ArchRule THE_HTTP_SERVER_KNOWS_NO_ROUTES =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..ingress.http", "..ingress.connection")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.actormesh.runtime.ingress..")
+                  .and(not(nameMatching(".*\\.ingress\\.(http|connection|observe|problem)\\..*"))))
+          .because("the protocol layers must be testable without the routing above them");
 
   @ArchTest
   static final ArchRule NO_CYCLES_BETWEEN_PACKAGES =

@@ -18,12 +18,12 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /** Converts replies other than streams to responses. Thread-safe. */
-public final class ReplyResponses {
+final class ReplyResponses {
 
   private final RequestMessages messages;
   private final int maxResponse;
 
-  public ReplyResponses(RequestMessages messages, int maxResponse) {
+  ReplyResponses(RequestMessages messages, int maxResponse) {
     this.messages = messages;
     this.maxResponse = maxResponse;
   }
@@ -33,7 +33,7 @@ public final class ReplyResponses {
    *
    * @throws InvalidRequestException if the reply cannot be serialized or is too large
    */
-  public HttpResponse response(RequestExchange exchange, Route<?> route, Object reply) {
+  HttpResponse response(RequestExchange exchange, Route<?> route, Object reply) {
     if (!route.response().cases().isEmpty()) {
       return declaredResponse(exchange, route.response(), reply);
     }

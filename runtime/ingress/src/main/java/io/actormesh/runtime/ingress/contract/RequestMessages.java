@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * Decodes messages from the path, query and body of requests, and encodes replies as response
  * bodies.
  */
-public final class RequestMessages {
+final class RequestMessages {
 
   private final JsonMessages json;
   private final RequestParameters requestParameters;
 
-  public RequestMessages(IngressSettings settings, MessageValidator validator) {
+  RequestMessages(IngressSettings settings, MessageValidator validator) {
     this.json = new JsonMessages(validator);
     this.requestParameters = new RequestParameters(settings);
   }
@@ -40,7 +40,7 @@ public final class RequestMessages {
    * @throws InvalidRequestException if the query contains a parameter that the route does not
    *     accept
    */
-  public Map<String, List<String>> parameters(
+  Map<String, List<String>> parameters(
       Route<?> route, List<String> values, HttpRequest request) {
     return parameters(route, route.query(), values, request);
   }
@@ -49,7 +49,7 @@ public final class RequestMessages {
    * Returns the values of the path and query parameters. The given query parameter names are
    * accepted instead of the names that the route declares.
    */
-  public Map<String, List<String>> parameters(
+  Map<String, List<String>> parameters(
       Route<?> route, Set<String> query, List<String> values, HttpRequest request) {
     return requestParameters.read(route, query, values, request);
   }
@@ -59,7 +59,7 @@ public final class RequestMessages {
    * silently ignored. A body of unknown length may be empty, so it is checked after it has been
    * read.
    */
-  public void checkBody(Route<?> route, HttpRequest request) {
+  void checkBody(Route<?> route, HttpRequest request) {
     if (request.entity().getContentLengthOption().orElse(0) > 0) {
       checkBody(route, 1);
     }
@@ -79,7 +79,7 @@ public final class RequestMessages {
    * @throws InvalidRequestException if the message is invalid; the problem contains the JSON path
    *     of the invalid value
    */
-  public <C> C read(Route<C> route, byte[] body, Map<String, List<String>> parameters) {
+  <C> C read(Route<C> route, byte[] body, Map<String, List<String>> parameters) {
     return read(route, body, parameters, null);
   }
 
@@ -87,7 +87,7 @@ public final class RequestMessages {
    * Decodes a message from the request body and parameters, with {@code argument} as the
    * operation's input stream.
    */
-  public <C> C read(
+  <C> C read(
       Route<C> route,
       byte[] body,
       Map<String, List<String>> parameters,
@@ -113,7 +113,7 @@ public final class RequestMessages {
    *
    * @throws InvalidRequestException if the reply cannot be serialized
    */
-  public <C> byte[] write(Route<C> route, Object reply) {
+  <C> byte[] write(Route<C> route, Object reply) {
     try {
       return json.writeReply(route.operation(), reply);
     } catch (CodecException e) {
@@ -141,7 +141,7 @@ public final class RequestMessages {
    * @throws InvalidRequestException if the element is invalid; the problem contains the JSON path
    *     of the invalid value
    */
-  public Object readElement(Route<?> route, byte[] element, String location) {
+  Object readElement(Route<?> route, byte[] element, String location) {
     try {
       return json.readArgumentElement(route.operation(), withoutByteOrderMark(element));
     } catch (JsonProblem e) {
@@ -156,7 +156,7 @@ public final class RequestMessages {
    *
    * @throws InvalidRequestException if the element cannot be serialized
    */
-  public byte[] writeElement(Route<?> route, Object element) {
+  byte[] writeElement(Route<?> route, Object element) {
     try {
       return json.writeElement(route.operation(), element);
     } catch (CodecException e) {

@@ -1,12 +1,19 @@
 package io.actormesh.runtime.ingress.contract;
 
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.GuardedRequest;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressRoute;
+import io.actormesh.runtime.ingress.request.RequestExchange;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -22,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A static page that the ingress itself serves. Its response is created on first use and cached.
  */
-public final class StaticPage {
+public final class StaticPage implements IngressRoute {
 
   private final ContentType type;
   private final Supplier<byte[]> content;
@@ -56,12 +63,20 @@ public final class StaticPage {
     return page;
   }
 
-  public RouteObserver observer() {
-    return observer;
+  @Override
+  public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
+    return rules.ofPublic(GuardedRequest.of(request));
+  }
+
+  @Override
+  public CompletionStage<HttpResponse> serve(IngressContext context, RequestExchange exchange) {
+    exchange.routeObserver = observer;
+    observer.begin();
+    return context.respond(exchange, respond(exchange.request));
   }
 
   /** Returns the page, or a 304 response if the client's cached copy is up to date. */
-  public HttpResponse respond(HttpRequest request) {
+  private HttpResponse respond(HttpRequest request) {
     if (redirectResponse != null) {
       return redirectResponse;
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * or, if its argument is a stream, until the service is called. It counts against the limit on open
  * streams until its stream ends.
  */
-public final class StreamRequestHandler {
+final class StreamRequestHandler {
 
   private static final byte[] NO_BODY = {};
 
@@ -50,7 +50,7 @@ public final class StreamRequestHandler {
   private final StreamResponses responses;
   private final WebSocketHandler sockets;
 
-  public StreamRequestHandler(
+  StreamRequestHandler(
       ExposedRoutes routes,
       OpenStreams openStreams,
       RequestBody bodies,
@@ -73,7 +73,7 @@ public final class StreamRequestHandler {
    * @param call calls the service with the request's message
    * @throws InvalidRequestException if the request is rejected before its body is read
    */
-  public <C> CompletionStage<HttpResponse> handle(
+  <C> CompletionStage<HttpResponse> handle(
       RequestExchange exchange,
       RouteMatch match,
       Route<C> route,

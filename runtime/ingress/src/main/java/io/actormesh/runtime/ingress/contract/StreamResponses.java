@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds streamed responses. */
-public final class StreamResponses {
+final class StreamResponses {
 
   private static final Logger LOG = LoggerFactory.getLogger(StreamResponses.class);
 
@@ -54,7 +54,7 @@ public final class StreamResponses {
   private final StreamSettings settings;
   private final Ticker ticker;
 
-  public StreamResponses(
+  StreamResponses(
       ActorSystem<?> system,
       RequestMessages messages,
       RequestCompletion completion,

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * is reported as a normal HTTP error response. If the operation has a streaming argument, the
  * connection is upgraded without waiting for the reply.
  */
-public final class WebSocketHandler {
+final class WebSocketHandler {
 
   private static final byte[] NO_BODY = {};
 
@@ -66,7 +66,7 @@ public final class WebSocketHandler {
   private final ClientAddresses addresses;
   private final Ticker ticker;
 
-  public WebSocketHandler(
+  WebSocketHandler(
       IngressSettings settings,
       OpenStreams openStreams,
       RequestMessages messages,

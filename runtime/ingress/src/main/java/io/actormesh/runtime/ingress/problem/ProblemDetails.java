@@ -9,7 +9,6 @@ import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
-import io.actormesh.runtime.ingress.route.Route;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -111,14 +110,6 @@ public record ProblemDetails(
           builder.service = serviceName;
           builder.operation = operationName;
         });
-  }
-
-  /**
-   * Returns a copy with the route's service and operation, or this problem if it already has a
-   * service.
-   */
-  public ProblemDetails target(Route<?> route) {
-    return service.isEmpty() ? target(route.contract().name(), route.operation().name()) : this;
   }
 
   public ProblemDetails withDetail(String newDetail) {

@@ -42,7 +42,7 @@ public final class AttachedRequest {
    *
    * @throws InvalidRequestException if the request is rejected
    */
-  public AttachedRequest(IngressContext context, RequestExchange exchange, AttachedRoute route) {
+  AttachedRequest(IngressContext context, RequestExchange exchange, AttachedRoute route) {
     this.context = context;
     this.exchange = exchange;
     this.route = route;
@@ -100,7 +100,7 @@ public final class AttachedRequest {
    */
   public void setRemoteCall(String cluster, OperationKey key, @Nullable String identity) {
     exchange.cluster = cluster;
-    exchange.remoteCall = key;
+    exchange.route = new RemoteCallRoute(route, key);
     exchange.identity = identity;
     if (exchange.permit != null) {
       releasePermit();

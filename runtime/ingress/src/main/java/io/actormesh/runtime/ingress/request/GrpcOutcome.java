@@ -19,10 +19,9 @@ final class GrpcOutcome {
   static int apply(RequestExchange exchange, HttpResponse response) {
     ProblemDetails problem = exchange.grpcProblem;
     if (problem != null && response.status().isFailure()) {
-      AttachedRoute route = exchange.attached;
+
       boolean idempotent =
-          exchange.idempotencyKey != null
-              || (route != null && route.isIdempotent(exchange.request));
+          exchange.idempotencyKey != null || exchange.route.isIdempotent(exchange.request);
       exchange.substitute = GrpcResponses.trailersOnly(GrpcResponses.trailers(problem, idempotent));
       return response.status().intValue();
     }

@@ -8,8 +8,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The parts of an ingress that its {@linkplain IngressExtension extensions} use. */
 public final class IngressContext {
@@ -23,7 +26,7 @@ public final class IngressContext {
 
   public final RequestCompletion completion;
   public final RequestBody bodies;
-  final OpenStreams streams;
+  public final OpenStreams streams;
   public final PriorityReserve reserve;
   public final CallHeaderParser headerParser;
   public final IdempotencyKeyHeader idempotencyKeys;
@@ -81,5 +84,21 @@ public final class IngressContext {
 
   public AccessRules accessRules() {
     return accessRules;
+  }
+
+  /**
+   * Returns a stage that completes with the response after any unread request body has been
+   * discarded. A gRPC client gets the response immediately, because it may never end its request.
+   */
+  public CompletionStage<HttpResponse> afterDiscardingBody(
+      RequestExchange exchange, HttpResponse response) {
+    return exchange.bodyConsumed || RequestBody.isBuffered(exchange.request) || exchange.isGrpc()
+        ? CompletableFuture.completedFuture(response)
+        : bodies.discard(exchange.request, exchange.head).thenApply(end -> response);
+  }
+
+  /** Completes a request without reading its body. */
+  public CompletionStage<HttpResponse> respond(RequestExchange exchange, HttpResponse response) {
+    return afterDiscardingBody(exchange, completion.complete(exchange, response));
   }
 }

@@ -1,11 +1,9 @@
 package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.call.Priority;
-import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.share.SharedLimit;
 import org.jspecify.annotations.Nullable;
@@ -32,19 +30,8 @@ public final class PriorityReserve {
     return limiter.used() > sheddableLimit() && !limiter.isBystander(exchange, 0);
   }
 
-  /**
-   * Rejects the request if it is sheddable.
-   *
-   * @param options the call options that are known so far
-   * @throws InvalidRequestException if the request is sheddable
-   */
-  public void rejectIfSheddable(Route<?> route, CallOptions options) {
-    String service = route.contract().name();
-    rejectIfSheddable(gateway.priority(service, route.operation().name(), options));
-  }
-
   /** Rejects the request if the given priority is sheddable. */
-  void rejectIfSheddable(@Nullable Priority priority) {
+  public void rejectIfSheddable(@Nullable Priority priority) {
     if (priority == Priority.SHEDDABLE) {
       throw new InvalidRequestException(
           ProblemDetails.of(

@@ -5,7 +5,6 @@ import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.NdjsonElements;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.share.Claimant;
@@ -180,10 +179,7 @@ public final class RequestBody {
         .thenApply(
             body -> {
               permits.acquire(exchange);
-              Route<?> route = exchange.route;
-              if (body.length > 0
-                  && exchange.attached == null
-                  && (route == null || route.method().takesBody())) {
+              if (body.length > 0 && exchange.route.readsJson()) {
                 checkJson(exchange.request.entity(), exchange.head);
               }
               return decompressAndReserve(exchange, body);

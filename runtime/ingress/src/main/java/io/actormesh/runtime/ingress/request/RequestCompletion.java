@@ -7,10 +7,6 @@ import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.http.CompressedResponses;
-import io.actormesh.runtime.ingress.ExposedRoutes;
-import io.actormesh.runtime.ingress.contract.ReplyResponses;
-import io.actormesh.runtime.ingress.contract.RequestMessages;
-import io.actormesh.runtime.ingress.contract.StaticPage;
 import io.actormesh.runtime.ingress.http.RetainedBytes;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
@@ -18,19 +14,16 @@ import io.actormesh.runtime.ingress.openapi.ErrorStatuses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.EventSourceRetry;
 import io.actormesh.throttle.share.Share;
 import io.actormesh.throttle.share.SharedLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +51,7 @@ public final class RequestCompletion {
   private final Ticker ticker;
   private final ServiceErrors serviceErrors;
   private final CallGateway gateway;
-  private final ReplyResponses replies;
+
   private final IngressObserver observer;
   private final RouteObserver unroutedObserver;
   private final RouteObserver rejectedObserver;
@@ -67,15 +60,12 @@ public final class RequestCompletion {
   private final Duration eventSourceRetry;
   private final SharedClientWarning sharedClientWarning;
 
-  public RequestCompletion(
-      SharedLimit limiter,
-      IngressWiring wiring,
-      RequestMessages messages,
-      IngressSettings settings) {
+  public RequestCompletion(SharedLimit limiter, IngressWiring wiring, IngressSettings settings) {
+
     this.compression = settings.http().compression();
     this.retrySafety = new RetrySafety(settings.http().unknownOutcome(), wiring.gateway());
     this.eventSourceRetry = settings.stream().retry();
-    this.replies = new ReplyResponses(messages, settings.security().limits().response());
+
     this.limiter = limiter;
     this.ticker = wiring.ticker();
     this.serviceErrors = new ServiceErrors(ticker, wiring.gateway()::isExternal);
@@ -115,34 +105,8 @@ public final class RequestCompletion {
     return Responses.problem(problem, requestId);
   }
 
-  /** Completes a CORS preflight request from an allowed origin. */
-  public HttpResponse preflight(RequestExchange exchange) {
-    return complete(exchange, Responses.noContent());
-  }
-
-  public HttpResponse options(RequestExchange exchange, ExposedRoutes routes) {
-    String path = exchange.request.getUri().getPathString();
-    // Pekko represents "OPTIONS *", which refers to the server as a whole, as an empty path.
-    // "OPTIONS /" is treated the same way, because it is HAProxy's default health check.
-    boolean serverWide = path.isEmpty() || path.equals("/");
-    Optional<String> server =
-        serverWide ? Optional.of(ExposedRoutes.ALL_METHODS) : Optional.empty();
-    String allow =
-        routes
-            .allow(path)
-            .or(() -> server)
-            .orElseThrow(
-                () -> new InvalidRequestException(routes.notFound(HttpMethods.OPTIONS, path)));
-    return complete(exchange, Responses.options(allow));
-  }
-
-  public HttpResponse page(RequestExchange exchange, StaticPage page) {
-    exchange.routeObserver = page.observer();
-    exchange.routeObserver.begin();
-    return complete(exchange, page.respond(exchange.request));
-  }
-
-  private HttpResponse complete(RequestExchange exchange, HttpResponse response) {
+  /** Completes a request with a response that needs no conversion. */
+  public HttpResponse complete(RequestExchange exchange, HttpResponse response) {
     long now = ticker.nowNanos();
     release(exchange);
     int status = response.status().intValue();
@@ -170,8 +134,7 @@ public final class RequestCompletion {
     if (exchange.responseFactory != null) {
       return exchange.responseFactory.apply(reply);
     }
-    Route<?> route = exchange.route;
-    return route == null ? Responses.accepted() : replies.response(exchange, route, reply);
+    return exchange.route.toResponse(exchange, reply);
   }
 
   /**
@@ -213,24 +176,17 @@ public final class RequestCompletion {
   public ProblemDetails problem(RequestExchange exchange, @Nullable Throwable failure) {
     Throwable cause = failure == null ? null : StageFailures.unwrap(failure);
     ProblemDetails problem = toProblem(exchange, cause);
-    if (exchange.route != null) {
+    IngressRoute route = exchange.route;
+    if (!route.service().isEmpty()) {
       if (problem.code() == FailureCode.REJECTED) {
-        problem = problem.status(errorStatus(exchange.route.response().errorStatus(), cause));
-      }
-      problem = problem.target(exchange.route);
-      // A client can safely repeat a request that has an idempotency key.
-      if (exchange.idempotencyKey == null) {
-        problem = retrySafety.apply(problem, exchange.route);
-      }
-    } else if (exchange.attached != null && !exchange.service().isEmpty()) {
-      if (problem.code() == FailureCode.REJECTED) {
-        problem = problem.status(errorStatus(exchange.attached.errorStatus(), cause));
+        problem = problem.status(errorStatus(route.errorStatus(), cause));
       }
       if (problem.service().isEmpty()) {
-        problem = problem.target(exchange.service(), exchange.operation());
+        problem = problem.target(route.service(), route.operation());
       }
-      if (!exchange.isGrpc()) {
-        problem = retrySafety.apply(problem, exchange.attached, exchange.request);
+      // A client can safely repeat a request that has an idempotency key.
+      if (!exchange.isGrpc() && exchange.idempotencyKey == null) {
+        problem = retrySafety.apply(problem, route, exchange.request);
       }
     }
     if (exchange.record != null) {
@@ -338,7 +294,7 @@ public final class RequestCompletion {
   private void addRateLimitHeaders(RequestExchange exchange, List<HttpHeader> headers) {
     String service = exchange.service();
     if (!service.isEmpty()) {
-      CallGateway limits = exchange.attached == null ? gateway : exchange.attached.gateway(gateway);
+      CallGateway limits = exchange.route.gateway(gateway);
       RemainingQuota quota = limits.remainingQuota(service, exchange.flow());
       if (quota != null) {
         RateLimitFields.add(headers, service, quota);

@@ -27,9 +27,7 @@ import io.actormesh.runtime.ingress.http.RequestLine;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.limit.HttpResource;
-import io.actormesh.runtime.link.OperationKey;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.share.Share;
 import java.net.InetAddress;
@@ -79,17 +77,11 @@ public final class RequestExchange implements Claimant {
   /** Whether {@code ingress.max-in-flight} has rejected the request. */
   boolean overLimit;
 
-  /** The matched route, or null if no route has been matched. */
-  public @Nullable Route<?> route;
+  /** The matched route. */
+  public IngressRoute route = IngressRoute.NONE;
 
   /** The request's message if a response header is computed from it; otherwise null. */
   public @Nullable Object message;
-
-  /** The matched route if it is not a generated route; otherwise null. */
-  public @Nullable AttachedRoute attached;
-
-  /** The operation that another cluster calls, or null. It is known once the body has been read. */
-  @Nullable OperationKey remoteCall;
 
   /** The name of the calling cluster, or null. */
   @Nullable String cluster;
@@ -184,7 +176,7 @@ public final class RequestExchange implements Claimant {
 
   @Override
   public Object operationHolder() {
-    if (route != null || remoteCall != null || isGrpc()) {
+    if (route.namesOperation() || isGrpc()) {
       return operation();
     }
     return HttpResource.of(operation().isEmpty() ? request.method().value() : operation(), path());
@@ -215,32 +207,17 @@ public final class RequestExchange implements Claimant {
 
   /** Returns the label of the matched route, or null if no route has been matched. */
   @Nullable String routeLabel() {
-    if (route != null) {
-      return route.label();
-    }
-    return attached == null ? null : attached.label();
+    return route.label();
   }
 
   /** Returns the name of the called service, or an empty string. */
   String service() {
-    if (route != null) {
-      return route.contract().name();
-    }
-    if (remoteCall != null) {
-      return remoteCall.service();
-    }
-    return attached == null ? "" : attached.service();
+    return route.service();
   }
 
   /** Returns the name of the called operation, or an empty string. */
   String operation() {
-    if (route != null) {
-      return route.operation().name();
-    }
-    if (remoteCall != null) {
-      return remoteCall.operation();
-    }
-    return attached == null ? "" : attached.operation();
+    return route.operation();
   }
 
   /**

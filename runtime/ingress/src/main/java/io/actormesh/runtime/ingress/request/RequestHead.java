@@ -45,6 +45,9 @@ public record RequestHead(
     int count,
     int bytes) {
 
+  /** The header that asks how the call would be routed, instead of making the call. */
+  public static final String EXPLAIN = "X-Mesh-Explain";
+
   public static final String REQUEST_ID = "X-Request-Id";
   static final String TRACE_PARENT = "traceparent";
   static final String TRACE_STATE = "tracestate";

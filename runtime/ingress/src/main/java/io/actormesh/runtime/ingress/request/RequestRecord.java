@@ -8,7 +8,6 @@ import io.actormesh.runtime.ingress.log.AccessLog;
 import io.actormesh.runtime.ingress.log.AccessLogRecord;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.runtime.tracing.MeshSpan;
 import io.actormesh.runtime.tracing.SpanAttributes;
@@ -203,12 +202,13 @@ public final class RequestRecord {
   }
 
   private void endSpan(MeshSpan activeSpan) {
-    Route<?> route = exchange.route;
-    if (route != null) {
-      activeSpan.updateName(route.label());
-      activeSpan.set(SpanAttributes.ROUTE, route.template().text());
-    } else if (exchange.attached != null && !exchange.service().isEmpty()) {
-      activeSpan.updateName(exchange.attached.label());
+    String label = exchange.routeLabel();
+    if (label != null && !exchange.service().isEmpty()) {
+      activeSpan.updateName(label);
+    }
+    String template = exchange.route.template();
+    if (template != null) {
+      activeSpan.set(SpanAttributes.ROUTE, template);
     }
     activeSpan.set(SpanAttributes.STATUS, status);
     GrpcStatus grpc = exchange.grpcStatus;

@@ -12,7 +12,7 @@ public interface RouteMatcher {
    *
    * @param path the request's path without the query
    */
-  @Nullable AttachedRoute match(RequestExchange exchange, String path);
+  @Nullable IngressRoute match(RequestExchange exchange, String path);
 
   /** Returns text to append to the 404 of a request that matches no route, or an empty string. */
   default String explainMismatch(RequestExchange exchange) {

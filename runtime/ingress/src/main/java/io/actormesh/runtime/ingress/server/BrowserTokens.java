@@ -5,7 +5,6 @@ import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.route.PathText;
-import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.WebSocketProtocols;
 import java.util.Arrays;
 import java.util.List;
@@ -34,9 +33,9 @@ final class BrowserTokens {
    * Returns the first token found in the WebSocket subprotocol, the query parameter or the cookie,
    * checked in that order.
    */
-  Optional<String> find(RequestExchange exchange, Route<?> route) {
+  Optional<String> find(RequestExchange exchange) {
     HttpRequest request = exchange.request;
-    if (!route.isStreaming() || request.method() != HttpMethods.GET) {
+    if (request.method() != HttpMethods.GET) {
       return Optional.empty();
     }
     return fromSubprotocol(exchange)

@@ -215,7 +215,7 @@ public final class Ingress {
    * @return a stage that completes when the configured quiet period has elapsed
    */
   public CompletionStage<Done> drain() {
-    parts.attached.onDrain();
+    parts.handler.routes().onDrain();
     server.startDrain();
     streams.abortAfter(settings.stream().drainTimeout());
     CompletableFuture<Done> quietPeriodElapsed = new CompletableFuture<>();

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.server;
 
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.auth.Authenticator;
+import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressWiring;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,37 +16,33 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the optional request authorizer of an ingress, and schedules the periodic refresh of the
- * API keys and JWT signing keys.
+ * Holds the optional authenticator of an ingress, and schedules the periodic refresh of the API
+ * keys and JWT signing keys.
  */
 final class IngressAuthorization {
 
-  private final @Nullable RequestAuthorizer authorizer;
   private final @Nullable Authenticator authenticator;
   private volatile @Nullable Cancellable refreshTask;
 
-  private IngressAuthorization(
-      @Nullable RequestAuthorizer authorizer, @Nullable Authenticator authenticator) {
-    this.authorizer = authorizer;
+  private IngressAuthorization(@Nullable Authenticator authenticator) {
+
     this.authenticator = authenticator;
   }
 
   static IngressAuthorization of(
-      ActorSystem<?> system, IngressSecurity security, ExposedRoutes routes, IngressWiring wiring) {
+      ActorSystem<?> system, IngressSecurity security, IngressWiring wiring) {
     if (!security.hasAccessControl()) {
-      return new IngressAuthorization(null, null);
+      return new IngressAuthorization(null);
     }
     Authenticator authenticator =
         Authenticator.open(
             security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
-    RequestAuthorizer authorizer =
-        new RequestAuthorizer(authenticator, security, routes, wiring.observer());
-    return new IngressAuthorization(authorizer, authenticator);
+    return new IngressAuthorization(authenticator);
   }
 
   /** Returns the authorizer, or null if authentication and access control are disabled. */
-  @Nullable RequestAuthorizer authorizer() {
-    return authorizer;
+  @Nullable RequestAuthorizer authorizer(IngressContext context) {
+    return authenticator == null ? null : new RequestAuthorizer(authenticator, context);
   }
 
   /**

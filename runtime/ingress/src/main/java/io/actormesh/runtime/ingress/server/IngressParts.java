@@ -9,10 +9,6 @@ import io.actormesh.runtime.ingress.cluster.ClusterIngress;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.ClientConnections;
 import io.actormesh.runtime.ingress.connection.ConnectionCapacity;
-import io.actormesh.runtime.ingress.contract.RequestMessages;
-import io.actormesh.runtime.ingress.contract.StreamRequestHandler;
-import io.actormesh.runtime.ingress.contract.StreamResponses;
-import io.actormesh.runtime.ingress.contract.WebSocketHandler;
 import io.actormesh.runtime.ingress.http.DateHeader;
 import io.actormesh.runtime.ingress.http.FrameLimits;
 import io.actormesh.runtime.ingress.http.HttpServerContext;
@@ -30,9 +26,11 @@ import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.throttle.share.SharedLimit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -54,7 +52,7 @@ final class IngressParts {
   final ClientConnections clients;
   final OpenStreams streams;
   final IngressAuthorization authorization;
-  final AttachedRoutes attached;
+  final IngressHandler handler;
   final Optional<IngressTls> tls;
   final HttpServerContext server;
 
@@ -85,23 +83,22 @@ final class IngressParts {
             settings.connections(), capacity, buffers, wiring.observer(), wiring.ticker());
     streams = new OpenStreams(streamLimit, wiring.ticker());
     var routes = new ExposedRoutes(services);
-    authorization = IngressAuthorization.of(system, settings.security(), routes, wiring);
-    var messages = new RequestMessages(settings, wiring.gateway().validator());
-    var completion = new RequestCompletion(limiter, wiring, messages, settings);
+    authorization = IngressAuthorization.of(system, settings.security(), wiring);
+    var completion = new RequestCompletion(limiter, wiring, settings);
     var bodies = new RequestBody(settings, materializer(), bodyBudget, completion);
     var context =
         new IngressContext(
             system, settings, wiring, services, limiter, completion, bodies, streams);
-    attached = new AttachedRoutes(context, extensions);
-    var handler =
+    List<IngressExtension> all = new ArrayList<>(extensions);
+    ServiceLoader.load(IngressExtension.class, IngressExtension.class.getClassLoader())
+        .forEach(all::add);
+    var application =
+        applicationRoutes.isEmpty() ? null : applicationHandler(applicationRoutes, context);
+    handler =
         new IngressHandler(
             context,
-            routes,
-            messages,
-            authorization.authorizer(),
-            streamHandler(routes, bodies, messages, completion),
-            attached,
-            applicationRoutes.isEmpty() ? null : applicationHandler(applicationRoutes, context));
+            new RouteTable(context, routes, all, application),
+            authorization.authorizer(context));
     ClusterIngress clusters =
         extensions.stream()
             .filter(ClusterIngress.class::isInstance)
@@ -122,19 +119,6 @@ final class IngressParts {
                         clusters == null ? null : clusters::clientAuthorities));
     tls.ifPresent(loaded -> wiring.observer().registerCertificate(loaded::snapshot));
     server = serverContext(handler, clusters);
-  }
-
-  private StreamRequestHandler streamHandler(
-      ExposedRoutes routes,
-      RequestBody bodies,
-      RequestMessages messages,
-      RequestCompletion completion) {
-    var responses =
-        new StreamResponses(system, messages, completion, settings.stream(), wiring.ticker());
-    var webSockets =
-        new WebSocketHandler(settings, streams, messages, completion, responses, wiring.ticker());
-    return new StreamRequestHandler(
-        routes, streams, bodies, messages, completion, responses, webSockets);
   }
 
   private ApplicationRequestHandler applicationHandler(List<Route> routes, IngressContext context) {

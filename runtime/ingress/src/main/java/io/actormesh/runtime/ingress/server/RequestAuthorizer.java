@@ -1,28 +1,20 @@
 package io.actormesh.runtime.ingress.server;
 
-import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.ExposedRoutes;
-import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RequestCredentials;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import io.actormesh.runtime.ingress.request.AttachedRoute;
+import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.RequestExchange;
-import io.actormesh.runtime.ingress.route.Route;
-import io.actormesh.runtime.ingress.route.RouteMatch;
-import java.util.IdentityHashMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -37,21 +29,11 @@ final class RequestAuthorizer {
   private final BrowserTokens browserTokens;
   private final IngressObserver observer;
 
-  /** The rules of the routes whose requests all have the same rules. */
-  private final IdentityHashMap<Route<?>, RouteAccess> access = new IdentityHashMap<>();
-
-  RequestAuthorizer(
-      Authenticator authenticator,
-      IngressSecurity security,
-      ExposedRoutes routes,
-      IngressObserver observer) {
-    this.rules = new AccessRules(security, ExposedService.guardedRoutes(routes.services()));
-    this.browserTokens = new BrowserTokens(security);
+  RequestAuthorizer(Authenticator authenticator, IngressContext context) {
+    this.rules = context.accessRules();
+    this.browserTokens = new BrowserTokens(context.settings().security());
     this.authenticator = authenticator;
-    this.observer = observer;
-    routes.all().stream()
-        .filter(route -> !rules.dependOnRequest(route.guarded()))
-        .forEach(route -> access.put(route, rules.of(GuardedRequest.of(route.guarded()))));
+    this.observer = context.wiring().observer();
   }
 
   /**
@@ -61,75 +43,37 @@ final class RequestAuthorizer {
    *     the request is authorized, or fails with an {@link InvalidRequestException}
    * @throws InvalidRequestException if the request is rejected immediately
    */
-  @Nullable CompletionStage<?> authorize(RequestExchange exchange, RouteMatch match) {
-    Route<?> route = match.route();
-    RouteAccess applicable = access.get(route);
-    if (applicable == null) {
-      String method =
-          exchange.request.method() == HttpMethods.HEAD ? "HEAD" : route.method().name();
-      applicable =
-          rules.of(
-              GuardedRequest.of(route.guarded(), method, route.template().expand(match.values())));
-    }
-    return authorize(exchange, route, applicable, authenticate(exchange, route));
-  }
-
-  /**
-   * Authorizes a request for a built-in page, like {@link #authorize(RequestExchange, RouteMatch)}.
-   */
   @Nullable CompletionStage<?> authorize(RequestExchange exchange) {
-    RouteAccess applicable = rules.ofPublic(GuardedRequest.of(exchange.request));
-    return applicable == null
-        ? null
-        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
-  }
-
-  /**
-   * Authenticates and authorizes a request to an attached route, like {@link
-   * #authorize(RequestExchange, RouteMatch)}. Only credentials in headers are accepted.
-   */
-  @Nullable CompletionStage<?> authorize(RequestExchange exchange, AttachedRoute route) {
-    RouteAccess applicable = route.access(rules, exchange.request);
-    return applicable == null
-        ? null
-        : authorize(exchange, null, applicable, authenticator.check(extractCredentials(exchange)));
-  }
-
-  private @Nullable CompletionStage<?> authorize(
-      RequestExchange exchange,
-      @Nullable Route<?> route,
-      RouteAccess applicable,
-      AuthenticationResult result) {
+    RouteAccess applicable = exchange.route.access(rules, exchange.request);
+    if (applicable == null) {
+      return null;
+    }
+    AuthenticationResult result = authenticate(exchange);
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
           .result()
           .thenApply(
               resolved -> {
-                handleResult(exchange, route, applicable, resolved);
+                handleResult(exchange, applicable, resolved);
                 return resolved;
               });
     }
-    handleResult(exchange, route, applicable, result);
+    handleResult(exchange, applicable, result);
     return null;
   }
 
-  private AuthenticationResult authenticate(RequestExchange exchange, Route<?> route) {
+  private AuthenticationResult authenticate(RequestExchange exchange) {
     AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange));
-    return route.isStreaming() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
-        ? browserTokens
-            .find(exchange, route)
-            .map(authenticator::checkBrowserToken)
-            .orElse(byHeaders)
+    return exchange.route.isBrowserStream() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
+        ? browserTokens.find(exchange).map(authenticator::checkBrowserToken).orElse(byHeaders)
         : byHeaders;
   }
 
   private void handleResult(
-      RequestExchange exchange,
-      @Nullable Route<?> route,
-      RouteAccess applicable,
-      AuthenticationResult result) {
+      RequestExchange exchange, RouteAccess applicable, AuthenticationResult result) {
+
     if (result instanceof AuthenticationResult.Identified known) {
-      checkAccess(exchange, route, applicable, known.caller());
+      checkAccess(exchange, applicable, known.caller());
     } else if (result instanceof AuthenticationResult.Rejected rejected) {
       throw reject(exchange, rejected.reason());
     } else {
@@ -138,10 +82,8 @@ final class RequestAuthorizer {
   }
 
   private void checkAccess(
-      RequestExchange exchange,
-      @Nullable Route<?> route,
-      RouteAccess applicable,
-      AuthenticatedCaller caller) {
+      RequestExchange exchange, RouteAccess applicable, AuthenticatedCaller caller) {
+
     if (caller.authenticated()) {
       exchange.identity = caller.identity();
       exchange.caller = caller;
@@ -149,7 +91,7 @@ final class RequestAuthorizer {
     if (!applicable.allows(caller)) {
       boolean couldAuthenticate = !authenticator.challenges().isEmpty();
       boolean missing = !caller.authenticated() && couldAuthenticate;
-      boolean streaming = route != null && route.isStreaming();
+      boolean streaming = exchange.route.isBrowserStream();
       if (missing && streaming && browserTokens.hasCrossSiteCookie(exchange.request)) {
         throw reject(exchange, CredentialRejection.CROSS_SITE);
       }
@@ -190,7 +132,7 @@ final class RequestAuthorizer {
   }
 
   private RequestCredentials extractCredentials(RequestExchange exchange) {
-    boolean verify = exchange.attached == null || exchange.attached.verifiesAuthorization();
+    boolean verify = exchange.route.verifiesAuthorization();
     String apiKey = null;
     String authorization = null;
     boolean repeated = false;

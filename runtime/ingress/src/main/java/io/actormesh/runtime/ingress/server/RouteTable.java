@@ -1,0 +1,187 @@
+package io.actormesh.runtime.ingress.server;
+
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.ExposedRoutes;
+import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
+import io.actormesh.runtime.ingress.auth.AccessRules;
+import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
+import io.actormesh.runtime.ingress.contract.ContractRoutes;
+import io.actormesh.runtime.ingress.contract.RouteCors;
+import io.actormesh.runtime.ingress.problem.InvalidRequestException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.problem.Responses;
+import io.actormesh.runtime.ingress.request.Cors;
+import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressExtension;
+import io.actormesh.runtime.ingress.request.IngressRoute;
+import io.actormesh.runtime.ingress.request.IngressSettings;
+import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.request.RouteMatcher;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
+
+/** All routes of a port, in the order of their precedence. Immutable. */
+final class RouteTable {
+
+  private final RouteMatcher[] matchers;
+  private final ExposedRoutes exposed;
+  private final ContractRoutes contracts;
+  private final ApiDocumentRoutes pages;
+  private final @Nullable ApplicationRequestHandler application;
+  private final Cors cors;
+  private final boolean exposesContracts;
+
+  /**
+   * Creates the routes of the contracts, and starts the extensions.
+   *
+   * @param application the application's Pekko HTTP routes, or null if it has none
+   */
+  RouteTable(
+      IngressContext context,
+      ExposedRoutes exposed,
+      List<? extends IngressExtension> extensions,
+      @Nullable ApplicationRequestHandler application) {
+    IngressSettings settings = context.settings();
+    this.matchers = extensions.stream().map(e -> e.start(context)).toArray(RouteMatcher[]::new);
+    this.exposed = exposed;
+    this.contracts = new ContractRoutes(context, exposed);
+    this.pages = new ApiDocumentRoutes(settings, exposed, context.wiring().observer());
+    this.application = application;
+    this.cors = new Cors(RouteCors.withRouteHeaders(settings.security().cors(), exposed));
+    this.exposesContracts = !context.services().isEmpty();
+  }
+
+  /** Returns the labels whose metrics exist before their first request. */
+  List<String> declaredLabels() {
+    return exposed.all().stream().map(route -> route.label()).toList();
+  }
+
+  Cors cors() {
+    return cors;
+  }
+
+  /**
+   * Returns the route of a request.
+   *
+   * @param irregular the problem with a request target that only a proxy accepts, or null
+   * @throws InvalidRequestException if no route matches
+   */
+  IngressRoute find(RequestExchange exchange, String path, @Nullable ProblemDetails irregular) {
+    IngressRoute extension = ofExtensions(exchange, path);
+    if (extension != null && (irregular == null || extension.acceptsIrregularTarget())) {
+      return extension;
+    }
+    if (irregular != null) {
+      exchange.client().markMalformed();
+      throw new InvalidRequestException(irregular);
+    }
+    if (exchange.isGrpc()) {
+      return orApplication(unknownGrpcMethod(path), true);
+    }
+    if (exchange.request.method() == HttpMethods.OPTIONS) {
+      return options(path);
+    }
+    IngressRoute page = pages.find(exchange.request);
+    try {
+      return page == null ? contracts.find(exchange, path) : page;
+    } catch (InvalidRequestException unmatched) {
+      int status = unmatched.problem().status();
+      if (status != 404 && status != 405) {
+        throw unmatched;
+      }
+      return orApplication(unmatched, status == 405);
+    }
+  }
+
+  /**
+   * Returns the first route of an extension that matches, or null. A fallback yields to all other
+   * routes. Pages that describe no contract do not hide the pages of a proxied service.
+   */
+  private @Nullable IngressRoute ofExtensions(RequestExchange exchange, String path) {
+    IngressRoute fallback = null;
+    for (RouteMatcher matcher : matchers) {
+      IngressRoute route = matcher.match(exchange, path);
+      if (route != null && !route.isFallback()) {
+        return route;
+      }
+      fallback = fallback == null ? route : fallback;
+    }
+    boolean overridden =
+        fallback != null
+            && exposesContracts
+            && !exchange.isGrpc()
+            && (exposed.hasPath(path) || pages.find(exchange.request) != null);
+    return overridden ? null : fallback;
+  }
+
+  /**
+   * Returns the application's routes for a request that no other route matches.
+   *
+   * @param preferred whether the error says more than the application's own 404
+   */
+  private IngressRoute orApplication(InvalidRequestException unmatched, boolean preferred) {
+    if (application == null) {
+      throw unmatched;
+    }
+    return application.route(preferred ? unmatched : null);
+  }
+
+  private IngressRoute options(String path) {
+    // Pekko represents "OPTIONS *", which refers to the server as a whole, as an empty path.
+    // "OPTIONS /" is treated the same way, because it is HAProxy's default health check.
+    String allow = exposed.allow(path).orElse(path.length() > 1 ? null : ExposedRoutes.ALL_METHODS);
+    return allow == null
+        ? orApplication(
+            new InvalidRequestException(exposed.notFound(HttpMethods.OPTIONS, path)), false)
+        : new OptionsRoute(allow);
+  }
+
+  private InvalidRequestException unknownGrpcMethod(String path) {
+    boolean served = Stream.of(matchers).anyMatch(RouteMatcher::servesGrpcContracts);
+    String fix =
+        served || !exposesContracts
+            ? "This node exposes no such service or operation."
+            : "To serve exposed contracts over gRPC, add the module actormesh-grpc to the node's"
+                + " dependencies.";
+    return new InvalidRequestException(
+        ProblemDetails.of(FailureCode.NOT_FOUND, "Unknown gRPC method " + path + ". " + fix));
+  }
+
+  /** Adds the extensions' explanations to the error for a request that matches no route. */
+  InvalidRequestException explain(RequestExchange exchange, InvalidRequestException invalid) {
+    ProblemDetails problem = invalid.problem();
+    if (problem.code() != FailureCode.NOT_FOUND) {
+      return invalid;
+    }
+    StringBuilder detail = new StringBuilder(problem.detail());
+    for (RouteMatcher matcher : matchers) {
+      detail.append(matcher.explainMismatch(exchange));
+    }
+    return new InvalidRequestException(problem.withDetail(detail.toString()));
+  }
+
+  void onDrain() {
+    for (RouteMatcher matcher : matchers) {
+      matcher.onDrain();
+    }
+  }
+
+  /** The public response to an OPTIONS request. */
+  private record OptionsRoute(String allow) implements IngressRoute {
+    @Override
+    public @Nullable RouteAccess access(AccessRules rules, HttpRequest request) {
+      return null;
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> serve(IngressContext context, RequestExchange exchange) {
+      return context.respond(exchange, Responses.options(allow));
+    }
+  }
+}
