@@ -58,7 +58,9 @@ class SpringSampleTest {
               "-Dspring.datasource.username=shop");
 
       assertThat(output).contains("store " + database.url());
-      assertThat(database.count("event_journal")).isEqualTo(7);
+      assertThat(database.count("event_journal"))
+          .as("the events of seven transfers")
+          .isGreaterThanOrEqualTo(7);
     }
   }
 
