@@ -6,10 +6,14 @@ import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -41,27 +45,51 @@ public final class IngressTls {
 
   private final TlsSettings settings;
   private final String[] applicationProtocols;
-  private final ReloadingCredentials credentials;
-  private final Supplier<SSLContext> context;
+
+  /** The default certificate, followed by those that clients select by SNI. */
+  private final List<ReloadingCredentials> credentials;
+
+  private final TrustManager @Nullable [] trust;
+  private volatile SSLContext context;
   private final boolean requestClientCertificate;
 
   private IngressTls(
       TlsSettings settings,
       boolean http2,
-      ReloadingCredentials credentials,
+      List<ReloadingCredentials> credentials,
       @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
     this.settings = settings;
     this.applicationProtocols =
         http2 ? new String[] {"h2", "http/1.1", "http/1.0"} : new String[] {"http/1.1", "http/1.0"};
     this.credentials = credentials;
     this.requestClientCertificate = clientAuthorities != null;
-    this.context =
-        credentials.derived(
-            loaded ->
-                clientAuthorities == null
-                    ? loaded.context()
-                    : loaded.context(
-                        new TrustManager[] {new DeferredClientTrust(clientAuthorities)}));
+    this.trust =
+        clientAuthorities == null
+            ? null
+            : new TrustManager[] {new DeferredClientTrust(clientAuthorities)};
+    this.context = newContext(credentials, trust);
+    credentials.forEach(each -> each.onChange(loaded -> onReload()));
+  }
+
+  private synchronized void onReload() {
+    context = newContext(credentials, trust);
+  }
+
+  private static SSLContext newContext(
+      List<ReloadingCredentials> all, TrustManager @Nullable [] trust) {
+    if (all.size() == 1) {
+      return all.get(0).current().context(trust);
+    }
+    try {
+      var keys =
+          new SniKeyManager(
+              all.stream().map(each -> each.current().identity().orElseThrow()).toList());
+      SSLContext created = SSLContext.getInstance("TLS");
+      created.init(new KeyManager[] {keys}, trust, null);
+      return created;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Failed to create a TLS context for several certificates", e);
+    }
   }
 
   /**
@@ -87,28 +115,29 @@ public final class IngressTls {
    */
   public static IngressTls load(
       String purpose, TlsSettings settings, boolean http2, InstantSource clock) {
-    return load(purpose, settings, http2, clock, null);
+    return load(purpose, List.of(settings), http2, clock, null);
   }
 
   /**
    * Loads the files for a server that requests an optional client certificate, without validating
    * it.
    *
+   * @param certificates the default certificate, followed by those that clients select by SNI
    * @param clientAuthorities the authorities to name in the request, or null to request no
    *     certificate
    */
   public static IngressTls load(
       String purpose,
-      TlsSettings settings,
+      List<TlsSettings> certificates,
       boolean http2,
       InstantSource clock,
       @Nullable Supplier<List<X509Certificate>> clientAuthorities) {
     try {
-      return new IngressTls(
-          settings,
-          http2,
-          ReloadingCredentials.load(purpose, files(settings), settings.warnBefore(), clock),
-          clientAuthorities);
+      List<ReloadingCredentials> loaded = new ArrayList<>();
+      for (TlsSettings each : certificates) {
+        loaded.add(ReloadingCredentials.load(purpose, files(each), each.warnBefore(), clock));
+      }
+      return new IngressTls(certificates.get(0), http2, loaded, clientAuthorities);
     } catch (TlsFileException e) {
       throw new IllegalStateException(e.describe(SECTION), e);
     }
@@ -120,7 +149,7 @@ public final class IngressTls {
 
   /** Creates a server-mode engine for a new connection. */
   public SSLEngine newEngine() {
-    SSLEngine engine = context.get().createSSLEngine();
+    SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
@@ -132,21 +161,24 @@ public final class IngressTls {
     return engine;
   }
 
-  /** Returns the expiry and the reload status of the current certificate. */
+  /** Returns the earliest expiry and the reload status of the current certificates. */
   public CertificateSnapshot snapshot() {
     return new CertificateSnapshot(
-        credentials.current().expiry().orElseThrow(), credentials.reloads(), credentials.isStale());
+        Collections.min(
+            credentials.stream().map(each -> each.current().expiry().orElseThrow()).toList()),
+        credentials.stream().mapToLong(ReloadingCredentials::reloads).sum(),
+        credentials.stream().anyMatch(ReloadingCredentials::isStale));
   }
 
   /**
    * Returns the warnings about the certificate and key files, or an empty list if there are none.
    */
   public List<String> warnings() {
-    return credentials.warnings();
+    return credentials.stream().flatMap(each -> each.warnings().stream()).toList();
   }
 
   /** Polls the certificate and key files for changes until the actor system terminates. */
   public void watch(ActorSystem<?> system) {
-    credentials.watch(system.classicSystem(), settings.reloadInterval());
+    credentials.forEach(each -> each.watch(system.classicSystem(), settings.reloadInterval()));
   }
 }

@@ -48,18 +48,22 @@ public record TlsSettings(
         .ifPresent(
             files ->
                 IngressTls.check(of(files), clock)
-                    .forEach(finding -> findings.add(withAdminPath(finding))));
+                    .forEach(finding -> findings.add(inSection("actormesh.admin", finding))));
+    List<NodeSettings.IngressTls> further =
+        node.ingress().port().isPresent() ? node.ingress().certificates() : List.of();
+    for (int i = 0; i < further.size(); i++) {
+      for (Finding finding : IngressTls.check(of(further.get(i)), clock)) {
+        findings.add(inSection(IngressTls.SECTION + ".certificates[" + i + "]", finding));
+      }
+    }
     return findings;
   }
 
-  /**
-   * Returns a copy of the finding that refers to the admin port's setting instead of the ingress
-   * setting.
-   */
-  private static Finding withAdminPath(Finding finding) {
+  /** Returns a copy of the finding that refers to another section than the ingress's. */
+  private static Finding inSection(String section, Finding finding) {
     return new Finding(
         finding.severity(),
-        finding.path().replace("actormesh.ingress.tls.", "actormesh.admin."),
+        finding.path().replace(IngressTls.SECTION, section),
         finding.origin(),
         finding.problem(),
         finding.fix());

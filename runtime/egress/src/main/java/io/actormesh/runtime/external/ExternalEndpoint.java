@@ -58,7 +58,12 @@ final class ExternalEndpoint {
     this.settings = settings;
     this.environment = environment;
     this.changeListener = changeListener;
-    this.httpSettings = upstreamSettings(instance, settings, HttpProtocol.NEGOTIATE, tls);
+    this.httpSettings =
+        upstreamSettings(
+            instance,
+            settings,
+            settings.http2() ? HttpProtocol.HTTP_2 : HttpProtocol.NEGOTIATE,
+            tls);
     this.http =
         environment
             .transport()

@@ -35,6 +35,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param serverName the name for the {@code Host} header and for TLS, if it is configured
  * @param healthCheck the active health check: {@code none}, {@code tcp}, {@code grpc}, {@code
  *     grpc:<service>} or an HTTP path
+ * @param http2 whether HTTP requests always use HTTP/2
  * @param endpoints the static list of instances, which replaces discovery unless it is empty
  * @hidden
  */
@@ -56,6 +57,7 @@ public record ExternalSettings(
     long maxReply,
     Optional<String> serverName,
     String healthCheck,
+    boolean http2,
     List<ExternalInstance> endpoints) {
 
   private static final String DEFAULT = "default";
@@ -117,6 +119,7 @@ public record ExternalSettings(
         config.getBytes("max-reply"),
         nonEmpty(config, "server-name"),
         config.getString("health-check"),
+        config.getBoolean("http2"),
         config.getConfigList("endpoints").stream().map(ExternalInstance::read).toList());
   }
 

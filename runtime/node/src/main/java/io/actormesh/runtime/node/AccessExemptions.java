@@ -51,7 +51,7 @@ final class AccessExemptions {
     for (ExposedService<?> exposed : plan.exposed()) {
       routed.add(exposed.contract().name());
     }
-    plan.settings().ingress().proxy().forEach(route -> routed.add(route.service()));
+    plan.settings().ingress().proxy().forEach(route -> routed.addAll(route.services()));
     report(
         applicationRoutes ? plan.policies().services() : routed,
         policy ->

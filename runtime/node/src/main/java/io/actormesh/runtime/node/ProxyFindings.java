@@ -28,7 +28,10 @@ final class ProxyFindings {
         findings.add(
             Finding.error(
                 route.key(), "", "gRPC requires HTTP/2", "Set actormesh.ingress.http2 = on"));
-      } else if (route.host().isEmpty() && route.prefix().isEmpty() && applicationRoutes) {
+      } else if (route.host().isEmpty()
+          && route.match().path().isEmpty()
+          && route.match().isUnconditional()
+          && applicationRoutes) {
         findings.add(
             Finding.error(
                 route.key(),

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Reads the certificate settings of the ingress and the admin port. */
 final class CertificateKeys {
@@ -72,6 +73,42 @@ final class CertificateKeys {
   /** Returns the certificate of the ingress, or empty if the ingress uses cleartext HTTP. */
   Optional<NodeSettings.IngressTls> ingress() {
     return ingress;
+  }
+
+  /** Reads the certificates that clients select by SNI. */
+  List<NodeSettings.IngressTls> additional(StrictConfig tls) {
+    List<NodeSettings.IngressTls> all =
+        tls.sections("certificates").stream()
+            .map(
+                files ->
+                    new NodeSettings.IngressTls(
+                        Path.of(files.string("certificate-file", TextRule.PATH)),
+                        Path.of(files.string("key-file", TextRule.PATH)),
+                        reloadInterval,
+                        warnBefore))
+            .toList();
+    if (!all.isEmpty()) {
+      requireTls(tls, "certificates");
+    }
+    return all;
+  }
+
+  /** Reads the port that redirects to HTTPS. */
+  OptionalInt redirectPort(StrictConfig tls) {
+    if (tls.isBlank("redirect-port")) {
+      return OptionalInt.empty();
+    }
+    requireTls(tls, "redirect-port");
+    return OptionalInt.of(tls.integer("redirect-port", 1, 65_535));
+  }
+
+  private void requireTls(StrictConfig tls, String key) {
+    if (ingress.isEmpty()) {
+      tls.reject(
+          key,
+          "the ingress does not use TLS",
+          "Set " + tls.path("certificate-file") + " and key-file to the default certificate");
+    }
   }
 
   /** Returns the certificate and key files of a section, or empty unless both are configured. */

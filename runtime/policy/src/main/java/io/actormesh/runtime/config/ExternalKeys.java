@@ -33,6 +33,9 @@ final class ExternalKeys {
     checkStrings(service, isDefault);
     checkDurations(service, isDefault);
     checkEndpoints(service, isDefault);
+    if (shouldValidate(service, isDefault, "http2")) {
+      service.flag("http2");
+    }
     checkInteger(service, isDefault, "port", 0, 65_535);
     checkInteger(service, isDefault, "max-attempts", 1, 10);
     if (shouldValidate(service, isDefault, "max-in-flight")) {

@@ -27,7 +27,7 @@ final class IngressSecurityReader {
   private static final TextRule TOKEN_NAME =
       TextRule.of(
           "a name of at most 128 letters, digits, '_', '-' and '.'", "[A-Za-z0-9_.-]{1,128}");
-  private static final TextRule METHOD =
+  static final TextRule METHOD =
       TextRule.of("an uppercase HTTP method, such as GET", "[A-Z]{1,16}");
   private static final TextRule CALLER =
       TextRule.of(
@@ -41,12 +41,15 @@ final class IngressSecurityReader {
       TextRule.of(
           "an origin such as https://shop.example.org, https://*.example.org, or *",
           "(?i)\\*|https?://((\\*\\.)?[a-z0-9.-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?/?");
-  private static final TextRule NETWORK =
+  static final TextRule NETWORK =
       new TextRule(
           "an IP address or a CIDR range, such as 10.0.0.0/8 or fd00::/8",
           text -> CidrRange.parse(text).isPresent());
   private static final TextRule ALGORITHM =
       TextRule.of("RS, PS or ES followed by 256, 384 or 512, such as RS256", "[RPE]S(256|384|512)");
+
+  private static final IngressSecurity.Cors NO_CORS =
+      new IngressSecurity.Cors(List.of(), List.of(), List.of(), List.of(), false, Duration.ZERO);
 
   private final StrictConfig ingress;
   private final Map<String, String> environment;
@@ -67,7 +70,7 @@ final class IngressSecurityReader {
     return new IngressSecurity(
         auth(ingress.section("auth")),
         access(ingress.section("access")),
-        cors(ingress.section("cors")),
+        cors(ingress.section("cors"), NO_CORS),
         ingress.stringList("trusted-proxies", NETWORK),
         new IngressSecurity.Limits(
             (int) ingress.bytes("max-header-bytes", 1024, 1 << 20),
@@ -273,17 +276,21 @@ final class IngressSecurityReader {
     return lower.endsWith("/") ? lower.substring(0, lower.length() - 1) : lower;
   }
 
-  private static IngressSecurity.Cors cors(StrictConfig cors) {
+  /** Reads a {@code cors} section, and takes absent keys from the defaults. */
+  static IngressSecurity.Cors cors(StrictConfig cors, IngressSecurity.Cors defaults) {
     IngressSecurity.Cors settings =
         new IngressSecurity.Cors(
-            cors.stringList("origins", ORIGIN).stream()
+            OptionalKeys.list(cors, "origins", ORIGIN).orElse(defaults.origins()).stream()
                 .map(IngressSecurityReader::normalizeOrigin)
                 .toList(),
-            cors.stringList("methods", METHOD),
-            cors.stringList("headers", TextRule.HEADER),
-            cors.stringList("exposed-headers", TextRule.HEADER),
-            cors.flag("credentials"),
-            cors.duration("max-age", Duration.ZERO, Duration.ofDays(1)));
+            OptionalKeys.list(cors, "methods", METHOD).orElse(defaults.methods()),
+            OptionalKeys.list(cors, "headers", TextRule.HEADER).orElse(defaults.headers()),
+            OptionalKeys.list(cors, "exposed-headers", TextRule.HEADER)
+                .orElse(defaults.exposedHeaders()),
+            OptionalKeys.read(cors, "credentials", cors::flag).orElse(defaults.credentials()),
+            OptionalKeys.read(
+                    cors, "max-age", key -> cors.duration(key, Duration.ZERO, Duration.ofDays(1)))
+                .orElse(defaults.maxAge()));
     if (settings.credentials() && settings.origins().contains("*")) {
       cors.reject(
           "origins",

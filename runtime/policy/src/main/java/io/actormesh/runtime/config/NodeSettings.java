@@ -297,6 +297,8 @@ public record NodeSettings(
    * @param tls the TLS settings, or empty for cleartext HTTP
    * @param http the options for interpreting requests and writing responses
    * @param proxy the routes to external services
+   * @param certificates the further certificates, which clients select by SNI
+   * @param redirectPort the cleartext port that redirects to HTTPS, if any
    */
   public record Ingress(
       OptionalInt port,
@@ -319,7 +321,9 @@ public record NodeSettings(
       IngressApi api,
       Optional<IngressTls> tls,
       HttpOptions http,
-      List<ProxyRouteSettings> proxy) {
+      List<ProxyRouteSettings> proxy,
+      List<IngressTls> certificates,
+      OptionalInt redirectPort) {
 
     private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 

@@ -243,6 +243,8 @@ final class NodeSettingsReader {
       String nodeBindHost,
       NodeSettings.Profile profile,
       CertificateKeys certificates) {
+    IngressSecurity security =
+        IngressSecurityReader.read(ingress, environment, profile == NodeSettings.Profile.PROD);
     return new NodeSettings.Ingress(
         optionalPort(ingress),
         ingress.optionalString("bind-host", TextRule.HOST).orElse(nodeBindHost),
@@ -262,11 +264,13 @@ final class NodeSettingsReader {
         ingress.duration("idle-timeout", millis(100), seconds(86_400)),
         ObservabilityKeys.accessLog(ingress.section("access-log")),
         ingressStream(ingress.section("stream")),
-        IngressSecurityReader.read(ingress, environment, profile == NodeSettings.Profile.PROD),
+        security,
         ingressApi(ingress.section("openapi"), ingress.section("docs")),
         certificates.ingress(),
         HttpOptions.read(ingress, profile == NodeSettings.Profile.PROD),
-        ProxyRouteSettings.readAll(ingress, root.section("external").names()));
+        ProxyRouteReader.read(ingress, root.section("external").names(), security.cors()),
+        certificates.additional(ingress.section("tls")),
+        certificates.redirectPort(ingress.section("tls")));
   }
 
   private static NodeSettings.IngressApi ingressApi(StrictConfig openapi, StrictConfig docs) {

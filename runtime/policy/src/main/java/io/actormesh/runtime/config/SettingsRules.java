@@ -77,6 +77,13 @@ final class SettingsRules {
         .ingress()
         .port()
         .ifPresent(port -> reservePort(bound, "ingress.port", settings.ingress().bindHost(), port));
+    settings
+        .ingress()
+        .redirectPort()
+        .ifPresent(
+            port ->
+                reservePort(
+                    bound, "ingress.tls.redirect-port", settings.ingress().bindHost(), port));
   }
 
   private void reservePort(Map<String, HostPort> bound, String key, String host, int port) {

@@ -24,13 +24,21 @@ record SettingTree(List<Object> path, Kind kind, @Nullable Object defaults) {
 
   /** The sections whose keys are names, and whose values are the user's text. */
   private static final Set<String> TEXT_MAPS =
-      Set.of("labels", "headers", "resource", "when", "split");
+      Set.of("labels", "headers", "resource", "when", "split", "query", "set", "add");
 
   /** The fields of list elements that consist of several words. They have no defaults. */
   private static final List<String> FIELDS =
       List.of(
           "grpc-service",
           "strip-prefix",
+          "grpc-method",
+          "request-headers",
+          "response-headers",
+          "exposed-headers",
+          "max-body",
+          "max-age",
+          "certificate-file",
+          "key-file",
           "preserve-host",
           "verify-authorization",
           "idle-timeout",

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.config.RouteBackend;
 import io.actormesh.runtime.policy.OperationNames;
 import java.util.Arrays;
 import java.util.Collection;
@@ -143,12 +144,16 @@ final class RoutePattern {
   /** Returns whether this pattern can match a request of a proxy route. */
   boolean mayMatch(ProxyRouteSettings route) {
     if (byPath) {
-      return mayMatchRequests()
-          && (path.overlaps(route.prefix()) || path.overlaps(route.prefix() + "/*"));
+      String prefix = route.match().path();
+      return mayMatchRequests() && (path.overlaps(prefix) || path.overlaps(prefix + "/*"));
     }
-    return route.grpc()
-        ? path.overlaps(route.service() + "/*")
-        : METHODS.stream().anyMatch(name -> matchesOperation(route.service(), name, true));
+    return route.backends().stream()
+        .map(RouteBackend::service)
+        .anyMatch(
+            service ->
+                route.grpc()
+                    ? path.overlaps(service + "/*")
+                    : METHODS.stream().anyMatch(name -> matchesOperation(service, name, true)));
   }
 
   private static Pattern glob(String text) {

@@ -47,6 +47,7 @@ final class ProxyCall implements ProxyRequestBody.Listener {
   private @Nullable ProxyRequestBody body;
   private @Nullable ScheduledFuture<?> prefetchTimer;
   private boolean sent;
+  private long bodyBytes;
 
   ProxyCall(ProxyRoute route, AttachedRequest request, String operation, String target) {
     this.route = route;
@@ -98,7 +99,10 @@ final class ProxyCall implements ProxyRequestBody.Listener {
 
   @Override
   public void onRequestChunk(int bytes) {
-    if (sent) {
+    bodyBytes += bytes;
+    if (bodyBytes > route.settings.maxBody() && !request.exchange.head.webSocket()) {
+      reply.abort(StreamEnd.INVALID, ProxyProblems.tooLarge(route.settings.maxBody()));
+    } else if (sent) {
       reply.onRequestChunk(bytes);
     } else if (body != null && body.isFull()) {
       endPrefetch();

@@ -2,9 +2,9 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.ProxyRouteSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
-import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressExtension;
+import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.ingress.request.RouteMatcher;
 import java.util.List;
@@ -29,36 +29,33 @@ public final class ProxyExtension implements IngressExtension {
 
   @Override
   public RouteMatcher start(IngressContext context) {
-    List<ProxyRoute> ordered =
-        routes.stream()
-            .sorted(ProxyMatching.PRECEDENCE)
-            .map(route -> new ProxyRoute(route, services.apply(route.service()), context))
-            .toList();
-    for (ProxyRoute route : ordered) {
-      ProxyRouteSettings settings = route.settings;
-      if (settings.grpc() && !settings.isGrpcPattern() && settings.host().isEmpty()) {
-        context.addProxiedGrpcService(settings.prefix().substring(1), route.calls::isAvailable);
+    List<ProxyRule> rules =
+        routes.stream().map(route -> new ProxyRule(route, services, context)).toList();
+    for (ProxyRouteSettings route : routes) {
+      if (route.grpc() && !route.isGrpcPattern() && route.host().isEmpty()) {
+        List<ExternalCalls> backends = route.services().stream().map(services).toList();
+        context.addProxiedGrpcService(
+            route.match().path().substring(1),
+            () -> backends.stream().anyMatch(ExternalCalls::isAvailable));
       }
     }
-    return new Matcher(ordered);
+    return new Matcher(
+        new RouteIndex<>(rules, rule -> rule.settings.host(), rule -> rule.settings.match()),
+        rules.stream().anyMatch(rule -> rule.cors != null));
   }
 
-  private record Matcher(List<ProxyRoute> ordered) implements RouteMatcher {
-
+  private record Matcher(RouteIndex<ProxyRule> index, boolean hasCors) implements RouteMatcher {
     @Override
-    public @Nullable AttachedRoute match(RequestExchange exchange, String path) {
-      for (ProxyRoute route : ordered) {
-        AttachedRoute match = route.match(exchange, path);
-        if (match != null) {
-          return match;
-        }
-      }
-      return null;
+    public @Nullable IngressRoute match(RequestExchange exchange, String path) {
+      String host = index.dependsOnHost() ? exchange.request.getUri().getHost().address() : "";
+      ProxyRule rule =
+          index.find(host, path, exchange.isGrpc(), each -> each.accepts(exchange, path));
+      return rule == null ? null : rule.select(exchange, path);
     }
 
     @Override
     public String explainMismatch(RequestExchange exchange) {
-      return ordered.stream().allMatch(route -> route.settings.host().isEmpty())
+      return !index.dependsOnHost()
           ? ""
           : " Routes also depend on the host, which is \""
               + exchange.request.getUri().getHost().address()

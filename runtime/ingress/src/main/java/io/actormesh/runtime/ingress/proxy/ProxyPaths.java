@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
+import io.actormesh.runtime.config.UrlChange;
+import io.actormesh.runtime.ingress.request.RequestExchange;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,22 +33,36 @@ final class ProxyPaths {
             : path.charAt(prefix.length()) == '/');
   }
 
+  /** Returns the path and query as the client sent them. */
+  static String target(RequestExchange exchange) {
+    String sent = exchange.client().target();
+    return sent.startsWith("/") ? sent : exchange.request.getUri().toRelative().toString();
+  }
+
   /**
-   * Returns the target to send to the service.
+   * Returns the target to send to the service, or of a redirect.
    *
    * @param target the path and query as the client sent them
-   * @param strip the prefix to remove, or an empty string
+   * @param matched the prefix that the route matches
    * @throws InvalidRequestException if the path is ambiguous
    */
-  static String forward(String target, String strip) {
+  static String change(String target, String matched, UrlChange change) {
     int query = target.indexOf('?');
     int pathEnd = query < 0 ? target.length() : query;
     checkPath(target.substring(0, pathEnd));
+    if (change.path().isPresent()) {
+      return change.path().get() + escape(target.substring(pathEnd), "");
+    }
+    String strip = change.prefix().isPresent() ? matched : "";
+    String replacement = change.prefix().orElse("");
     // Segments are counted, because the client may have percent-encoded the prefix.
     int start = 0;
     for (int i = strip.indexOf('/'); i >= 0; i = strip.indexOf('/', i + 1)) {
       int next = target.indexOf('/', start + 1);
       start = next < 0 || next > pathEnd ? pathEnd : next;
+    }
+    if (!replacement.isEmpty()) {
+      return replacement + escape(target.substring(start), "");
     }
     // Parsers such as the URL class of Node.js read //a/b as the host a and the path /b.
     if (target.startsWith("//", start) || target.startsWith("/\\", start)) {

@@ -18,4 +18,11 @@ final class ProxyProblems {
     return ProblemDetails.of(code, event + " within " + value.toMillis() + " ms (" + limit + ").")
         .withLimit(limit, value.toMillis());
   }
+
+  static ProblemDetails tooLarge(long maxBody) {
+    return ProblemDetails.of(
+            FailureCode.BODY_TOO_LARGE,
+            "The request body exceeds the route's limit of " + maxBody + " bytes.")
+        .withLimit("ingress.proxy.max-body", maxBody);
+  }
 }

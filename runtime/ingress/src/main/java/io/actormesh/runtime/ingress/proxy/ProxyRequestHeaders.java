@@ -3,8 +3,10 @@ package io.actormesh.runtime.ingress.proxy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.actormesh.runtime.config.HeaderFilter;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.config.RouteBackend;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -36,15 +38,17 @@ final class ProxyRequestHeaders {
   static final AsciiString FORWARDED_PREFIX = AsciiString.cached("x-forwarded-prefix");
 
   private final ProxyRouteSettings route;
+  private final RouteBackend backend;
   private final ClientAddresses proxies;
   private final String scheme;
 
   /** The lowercase name of the header with the ingress's API key, or an empty string. */
   private final String apiKeyHeader;
 
-  ProxyRequestHeaders(ProxyRouteSettings route, IngressSettings ingress) {
+  ProxyRequestHeaders(ProxyRouteSettings route, RouteBackend backend, IngressSettings ingress) {
     IngressSecurity.ApiKeys keys = ingress.security().auth().apiKeys();
     this.route = route;
+    this.backend = backend;
     this.proxies = new ClientAddresses(ingress.security().trustedProxies());
     this.scheme = ingress.listener().tls().isPresent() ? "https" : "http";
     this.apiKeyHeader = keys.configured() ? keys.header().toLowerCase(Locale.ROOT) : "";
@@ -67,6 +71,9 @@ final class ProxyRequestHeaders {
     String contentType = request.client().contentType();
     if (contentType != null) {
       addValidated(headers, HttpHeaderNames.CONTENT_TYPE, contentType);
+    }
+    for (HeaderFilter filter : backend.requestHeaders()) {
+      HeaderFilters.apply(filter, headers);
     }
     return headers;
   }
@@ -151,7 +158,9 @@ final class ProxyRequestHeaders {
 
   private void addForwarding(HttpHeaders headers, AttachedRequest request) {
     String host = host(request.http().getUri());
-    if (route.preserveHost()) {
+    if (backend.url().host().isPresent()) {
+      headers.add(HttpHeaderNames.HOST, backend.url().host().get());
+    } else if (route.preserveHost()) {
       addValidated(headers, HttpHeaderNames.HOST, host);
     }
     InetAddress client = request.clientAddress().orElse(null);
@@ -164,8 +173,9 @@ final class ProxyRequestHeaders {
     if (!headers.contains(FORWARDED_PROTO)) {
       headers.add(FORWARDED_PROTO, scheme);
     }
-    if (route.stripPrefix() && !route.prefix().isEmpty()) {
-      headers.set(FORWARDED_PREFIX, headers.get(FORWARDED_PREFIX, "") + route.prefix());
+    String prefix = route.match().path();
+    if (!prefix.isEmpty() && backend.url().prefix().filter(String::isEmpty).isPresent()) {
+      headers.set(FORWARDED_PREFIX, headers.get(FORWARDED_PREFIX, "") + prefix);
     }
   }
 

@@ -122,13 +122,15 @@ final class ProxyResponses {
   }
 
   private HttpResponse head(UpstreamResponse response) {
-    int code = response.status();
-    StatusCode status =
-        code == 200
-            ? StatusCodes.OK
-            : StatusCodes.lookup(code)
-                .orElseGet(() -> StatusCodes.custom(code, "Status " + code, ""));
-    return HttpResponse.create().withStatus(status).withHeaders(fields(response.headers()));
+    return HttpResponse.create()
+        .withStatus(status(response.status()))
+        .withHeaders(fields(response.headers()));
+  }
+
+  static StatusCode status(int code) {
+    return code == 200
+        ? StatusCodes.OK
+        : StatusCodes.lookup(code).orElseGet(() -> StatusCodes.custom(code, "Status " + code, ""));
   }
 
   /** Returns the number of body bytes that a response must have, or -1 if it is unspecified. */

@@ -2,15 +2,13 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.ProxyRouteSettings;
+import io.actormesh.runtime.config.RouteBackend;
 import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.external.http.UpstreamRequest;
-import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
-import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
-import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.CallGateway;
 import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
 import io.actormesh.runtime.ingress.request.RequestExchange;
@@ -18,6 +16,7 @@ import io.actormesh.runtime.policy.SessionPolicy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -39,41 +38,28 @@ final class ProxyRoute {
   final Ticker ticker;
   final ProxyRequestHeaders requestHeaders;
   final ProxyResponses responses;
-  private final String label;
+  private final RouteBackend backend;
   private final CallGateway gateway;
 
-  ProxyRoute(ProxyRouteSettings settings, ExternalCalls calls, IngressContext context) {
+  ProxyRoute(
+      ProxyRouteSettings settings,
+      RouteBackend backend,
+      ExternalCalls calls,
+      IngressContext context) {
     this.settings = settings;
     this.calls = calls;
     this.ingress = context.settings();
     this.ticker = context.wiring().ticker();
-    this.requestHeaders = new ProxyRequestHeaders(settings, ingress);
-    this.responses = new ProxyResponses(!ingress.security().cors().origins().isEmpty());
+    this.requestHeaders = new ProxyRequestHeaders(settings, backend, ingress);
+    this.responses =
+        new ProxyResponses(!settings.cors().orElse(ingress.security().cors()).origins().isEmpty());
     this.gateway = new ExternalGateway(calls);
-    this.label = settings.label();
+    this.backend = backend;
   }
 
-  /** Returns this route for one request, or null if the request does not match. */
-  @Nullable AttachedRoute match(RequestExchange exchange, String path) {
-    if (exchange.isGrpc() != settings.grpc()) {
-      return null;
-    }
-    String operation = operation(exchange.request, path);
-    return operation != null && matchesHost(exchange.request)
-        ? new Match(exchange, operation)
-        : null;
-  }
-
-  private @Nullable String operation(HttpRequest request, String path) {
-    if (settings.grpc()) {
-      return ProxyMatching.grpcMethod(settings.prefix(), path);
-    }
-    return ProxyPaths.hasPrefix(path, settings.prefix()) ? request.method().value() : null;
-  }
-
-  private boolean matchesHost(HttpRequest request) {
-    return settings.host().isEmpty()
-        || ProxyMatching.matchesHost(settings.host(), request.getUri().getHost().address());
+  /** Returns a function that creates the route of a request from its path. */
+  BiFunction<RequestExchange, String, IngressRoute> matcher(ProxyRule rule) {
+    return (exchange, path) -> new Match(rule, exchange, MatchConditions.operation(exchange, path));
   }
 
   /** Returns whether the request's method or the service's policy makes it idempotent. */
@@ -132,27 +118,17 @@ final class ProxyRoute {
     return contentType != null && contentType.regionMatches(true, 0, "application/grpc", 0, 16);
   }
 
-  private final class Match implements AttachedRoute {
-
+  private final class Match extends RuleRoute {
     private final String operation;
 
-    /** The path and query. The access rules check the same text that is forwarded. */
-    private final String target;
-
-    Match(RequestExchange exchange, String operation) {
-      String sent = exchange.client().target();
-      this.target = sent.startsWith("/") ? sent : exchange.request.getUri().toRelative().toString();
+    Match(ProxyRule rule, RequestExchange exchange, String operation) {
+      super(rule, ProxyRoute.this.backend, exchange);
       this.operation = operation;
     }
 
     @Override
-    public String label() {
-      return label;
-    }
-
-    @Override
     public String service() {
-      return settings.service();
+      return backend.service();
     }
 
     @Override
@@ -176,31 +152,10 @@ final class ProxyRoute {
     }
 
     @Override
-    public boolean verifiesAuthorization() {
-      return settings.verifyAuthorization();
-    }
-
-    @Override
-    public boolean isFallback() {
-      return settings.host().isEmpty() && (!settings.grpc() || settings.isGrpcPattern());
-    }
-
-    @Override
-    public boolean acceptsIrregularTarget() {
-      return !settings.grpc();
-    }
-
-    @Override
-    public RouteAccess access(AccessRules rules, HttpRequest request) {
-      return rules.of(GuardedRequest.proxied(request, target, settings.service(), operation));
-    }
-
-    @Override
     public CompletionStage<HttpResponse> handle(AttachedRequest request) {
+      rule.admit(request);
       checkSupported(request);
-      String forwarded =
-          ProxyPaths.forward(target, settings.stripPrefix() ? settings.prefix() : "");
-      return new ProxyCall(ProxyRoute.this, request, operation, forwarded).start();
+      return new ProxyCall(ProxyRoute.this, request, operation, changedTarget()).start();
     }
   }
 }

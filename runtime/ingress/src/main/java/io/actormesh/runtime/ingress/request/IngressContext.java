@@ -74,7 +74,10 @@ public final class IngressContext {
 
   /** Announces a proxied gRPC service and its availability to the extensions that start later. */
   public void addProxiedGrpcService(String fullName, BooleanSupplier available) {
-    proxiedGrpcServices.put(fullName, available);
+    proxiedGrpcServices.merge(
+        fullName,
+        available,
+        (first, second) -> () -> first.getAsBoolean() || second.getAsBoolean());
   }
 
   /** Returns the availability of each proxied gRPC service, by its full name. */

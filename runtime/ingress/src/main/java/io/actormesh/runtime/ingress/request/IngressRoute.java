@@ -6,7 +6,10 @@ import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.policy.SessionPolicy;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -133,5 +136,23 @@ public interface IngressRoute {
   /** Returns whether the {@code Authorization} header is meant for the ingress. */
   default boolean verifiesAuthorization() {
     return true;
+  }
+
+  /** Returns the CORS settings that replace those of the ingress, or null. */
+  default @Nullable Cors cors() {
+    return null;
+  }
+
+  /** Changes the complete headers of any response to the request, including an error. */
+  default void filterResponse(List<HttpHeader> headers) {}
+
+  /**
+   * Returns what {@code meshctl explain} shows: the {@code action}, and optionally its {@code
+   * setting}.
+   */
+  default Map<String, String> describe(RequestExchange exchange) {
+    return Map.of(
+        "action",
+        service().isEmpty() ? "serve on this node" : "call " + service() + "/" + operation());
   }
 }

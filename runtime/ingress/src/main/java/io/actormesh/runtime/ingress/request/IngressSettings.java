@@ -7,7 +7,9 @@ import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.ingress.connection.ConnectionLimits;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The settings of the ingress.
@@ -41,8 +43,20 @@ public record IngressSettings(
    * @param port the port to bind to, or 0 for an ephemeral port
    * @param http2 whether HTTP/2 is supported in addition to HTTP/1.1
    * @param tls the TLS settings, or empty if TLS is disabled
+   * @param certificates the further certificates, which clients select by SNI
+   * @param redirectPort the cleartext port that redirects to HTTPS, if any
    */
-  public record Listener(String host, int port, boolean http2, Optional<TlsSettings> tls) {
+  public record Listener(
+      String host,
+      int port,
+      boolean http2,
+      Optional<TlsSettings> tls,
+      List<TlsSettings> certificates,
+      OptionalInt redirectPort) {
+    public Listener(String host, int port, boolean http2, Optional<TlsSettings> tls) {
+      this(host, port, http2, tls, List.of(), OptionalInt.empty());
+    }
+
     public Listener {
       require(port >= 0 && port <= 65_535, "port", port, "0 to 65535");
     }
@@ -116,7 +130,9 @@ public record IngressSettings(
             ingress.bindHost(),
             ingress.port().orElse(0),
             ingress.http2(),
-            ingress.tls().map(TlsSettings::of)),
+            ingress.tls().map(TlsSettings::of),
+            ingress.certificates().stream().map(TlsSettings::of).toList(),
+            ingress.redirectPort()),
         new Requests(
             ingress.maxInFlight(),
             Math.toIntExact(ingress.maxBody()),

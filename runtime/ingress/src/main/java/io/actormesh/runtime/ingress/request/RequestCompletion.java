@@ -271,6 +271,7 @@ public final class RequestCompletion {
     if (!exchange.trace.state().isEmpty()) {
       headers.add(RawHeader.create(RequestHead.TRACE_STATE, exchange.trace.state()));
     }
+    exchange.route.filterResponse(headers);
     HttpResponse withHeaders = withHeaders(response, headers);
     return compression && !exchange.isGrpc() ? compress(exchange, withHeaders) : withHeaders;
   }

@@ -26,4 +26,9 @@ public interface RouteMatcher {
   default boolean servesGrpcContracts() {
     return false;
   }
+
+  /** Returns whether any route has {@linkplain IngressRoute#cors its own CORS settings}. */
+  default boolean hasCors() {
+    return false;
+  }
 }

@@ -11,6 +11,7 @@ import io.actormesh.runtime.ingress.auth.Authenticator;
 import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.ingress.http.HttpServer;
+import io.actormesh.runtime.ingress.http.HttpServerContext;
 import io.actormesh.runtime.ingress.request.IngressExtension;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.IngressWiring;
@@ -22,14 +23,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP ingress of a node, which accepts requests from {@link #start} until {@link #terminate}.
@@ -37,14 +39,19 @@ import org.apache.pekko.http.javadsl.server.Route;
  */
 public final class Ingress {
 
+  private static final String PORT_SETTING =
+      "MESH_HTTP_PORT or actormesh.ingress.port to another port, or to 0 for an ephemeral port";
+
   private final ActorSystem<?> system;
   private final IngressSettings settings;
   private final HttpServer server;
+  private final @Nullable HttpServer redirect;
   private final IngressParts parts;
   private final Cancellable sweepTask;
   private final StreamShutdown streams;
 
-  private Ingress(IngressParts parts, HttpServer server) {
+  private Ingress(IngressParts parts, HttpServer server, @Nullable HttpServer redirect) {
+    this.redirect = redirect;
     this.parts = parts;
     this.system = parts.system;
     this.settings = parts.settings;
@@ -105,20 +112,58 @@ public final class Ingress {
     var admission =
         new ConnectionAdmission(
             system, settings.security(), parts.clients, wiring.observer(), wiring.ticker());
-    String host = settings.listener().host();
-    int port = settings.listener().port();
+    IngressSettings.Listener listener = settings.listener();
     return parts
         .authorization
         .start(system)
-        .thenCompose(
-            fetched -> HttpServer.bind(wiring.loops(), host, port, parts.server, admission))
-        .handle(
-            (bound, failure) -> {
+        .thenCompose(fetched -> bind(parts, listener.port(), parts.server, admission, PORT_SETTING))
+        .thenCompose(bound -> bindRedirect(parts, bound, admission))
+        .whenComplete(
+            (started, failure) -> {
               if (failure != null) {
                 parts.authorization.close();
-                throw new CompletionException(bindFailure(settings, failure));
               }
-              return new Ingress(parts, bound);
+            });
+  }
+
+  private static CompletionStage<Ingress> bindRedirect(
+      IngressParts parts, HttpServer main, ConnectionAdmission admission) {
+    OptionalInt port = parts.settings.listener().redirectPort();
+    if (port.isEmpty()) {
+      return CompletableFuture.completedFuture(new Ingress(parts, main, null));
+    }
+    HttpServerContext server = parts.redirectServer(main.localAddress().getPort());
+    return bind(
+            parts,
+            port.getAsInt(),
+            server,
+            admission,
+            "actormesh.ingress.tls.redirect-port to another port")
+        .thenApply(redirect -> new Ingress(parts, main, redirect))
+        .exceptionallyCompose(
+            failure ->
+                main.terminate(Duration.ZERO)
+                    .thenCompose(closed -> CompletableFuture.failedFuture(failure)));
+  }
+
+  private static CompletionStage<HttpServer> bind(
+      IngressParts parts,
+      int port,
+      HttpServerContext server,
+      ConnectionAdmission admission,
+      String setting) {
+    String host = parts.settings.listener().host();
+    return HttpServer.bind(parts.wiring.loops(), host, port, server, admission)
+        .exceptionally(
+            failure -> {
+              throw new IllegalStateException(
+                  "Failed to bind the HTTP ingress to "
+                      + host
+                      + ":"
+                      + port
+                      + ". The port may already be in use. Set "
+                      + setting,
+                  StageFailures.unwrap(failure));
             });
   }
 
@@ -217,6 +262,9 @@ public final class Ingress {
   public CompletionStage<Done> drain() {
     parts.handler.routes().onDrain();
     server.startDrain();
+    if (redirect != null) {
+      redirect.startDrain();
+    }
     streams.abortAfter(settings.stream().drainTimeout());
     CompletableFuture<Done> quietPeriodElapsed = new CompletableFuture<>();
     system
@@ -239,26 +287,20 @@ public final class Ingress {
    */
   public CompletionStage<Done> terminate(Duration hardDeadline) {
     parts.authorization.close();
+    CompletionStage<Done> redirectClosed =
+        redirect == null
+            ? CompletableFuture.completedFuture(Done.done())
+            : redirect.terminate(hardDeadline);
     return server
         .unbind()
         .thenCompose(unbound -> streams.end(hardDeadline))
         .thenCompose(server::terminate)
+        .thenCompose(closed -> redirectClosed)
         .whenComplete((closed, failure) -> sweepTask.cancel());
   }
 
   /** Calls {@link #drain} and then {@link #terminate} with the configured drain timeout. */
   public CompletionStage<Done> stop() {
     return drain().thenCompose(quiet -> terminate(settings.drain().timeout()));
-  }
-
-  private static IllegalStateException bindFailure(IngressSettings settings, Throwable failure) {
-    return new IllegalStateException(
-        "Failed to bind the HTTP ingress to "
-            + settings.listener().host()
-            + ":"
-            + settings.listener().port()
-            + ". The port may already be in use. Set MESH_HTTP_PORT or actormesh.ingress.port to"
-            + " another port, or to 0 for an ephemeral port",
-        StageFailures.unwrap(failure));
   }
 }

@@ -69,7 +69,7 @@ final class IngressHandler {
     try {
       // Add the CORS headers before any check can reject the request. Without them, a web page
       // cannot read the error response or its Retry-After header.
-      Cors cors = routes.cors();
+      Cors cors = routes.cors(exchange, rejected == null);
       if (cors.isEnabled() && cors.addResponseHeaders(exchange)) {
         return context.respond(exchange, Responses.noContent());
       }

@@ -14,6 +14,7 @@ import io.actormesh.runtime.ingress.http.FrameLimits;
 import io.actormesh.runtime.ingress.http.HttpServerContext;
 import io.actormesh.runtime.ingress.http.ProxyHeaderRejection;
 import io.actormesh.runtime.ingress.http.WebSocketLimits;
+import io.actormesh.runtime.ingress.proxy.HttpsRedirect;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressExtension;
 import io.actormesh.runtime.ingress.request.IngressSettings;
@@ -31,9 +32,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -52,7 +58,10 @@ final class IngressParts {
   final ClientConnections clients;
   final OpenStreams streams;
   final IngressAuthorization authorization;
-  final IngressHandler handler;
+  volatile IngressHandler handler;
+  private final List<ExposedService<?>> services;
+  private final ExposedRoutes exposed;
+  private final List<Route> applicationRoutes;
   final Optional<IngressTls> tls;
   final HttpServerContext server;
 
@@ -82,23 +91,11 @@ final class IngressParts {
         new ClientConnections(
             settings.connections(), capacity, buffers, wiring.observer(), wiring.ticker());
     streams = new OpenStreams(streamLimit, wiring.ticker());
-    var routes = new ExposedRoutes(services);
+    this.services = List.copyOf(services);
+    this.applicationRoutes = applicationRoutes;
+    exposed = new ExposedRoutes(services);
     authorization = IngressAuthorization.of(system, settings.security(), wiring);
-    var completion = new RequestCompletion(limiter, wiring, settings);
-    var bodies = new RequestBody(settings, materializer(), bodyBudget, completion);
-    var context =
-        new IngressContext(
-            system, settings, wiring, services, limiter, completion, bodies, streams);
-    List<IngressExtension> all = new ArrayList<>(extensions);
-    ServiceLoader.load(IngressExtension.class, IngressExtension.class.getClassLoader())
-        .forEach(all::add);
-    var application =
-        applicationRoutes.isEmpty() ? null : applicationHandler(applicationRoutes, context);
-    handler =
-        new IngressHandler(
-            context,
-            new RouteTable(context, routes, all, application),
-            authorization.authorizer(context));
+    handler = newHandler(settings, extensions);
     ClusterIngress clusters =
         extensions.stream()
             .filter(ClusterIngress.class::isInstance)
@@ -113,27 +110,64 @@ final class IngressParts {
                 files ->
                     IngressTls.load(
                         "ingress",
-                        files,
+                        Stream.concat(Stream.of(files), settings.listener().certificates().stream())
+                            .toList(),
                         settings.listener().http2(),
                         wiring.clock(),
                         clusters == null ? null : clusters::clientAuthorities));
     tls.ifPresent(loaded -> wiring.observer().registerCertificate(loaded::snapshot));
-    server = serverContext(handler, clusters);
+    server =
+        serverContext(
+            clusters == null ? this::handle : clusters.withHealthChecks(this::handle),
+            tls.<Supplier<SSLEngine>>map(loaded -> loaded::newEngine).orElse(null));
   }
 
-  private ApplicationRequestHandler applicationHandler(List<Route> routes, IngressContext context) {
+  private CompletionStage<HttpResponse> handle(HttpRequest request) {
+    return handler.handle(request);
+  }
+
+  /** Creates a handler, which shares the limits and the open streams with its predecessors. */
+  IngressHandler newHandler(IngressSettings current, List<? extends IngressExtension> extensions) {
+    IngressContext context = newContext(current);
+    List<IngressExtension> all = new ArrayList<>(extensions);
+    ServiceLoader.load(IngressExtension.class, IngressExtension.class.getClassLoader())
+        .forEach(all::add);
+    var application = applicationRoutes.isEmpty() ? null : applicationHandler(context);
+    return new IngressHandler(
+        context,
+        new RouteTable(context, exposed, all, application),
+        authorization.authorizer(context));
+  }
+
+  /** Returns the server for the cleartext port that redirects to HTTPS. */
+  HttpServerContext redirectServer(int httpsPort) {
+    IngressContext context = newContext(settings);
+    var routes = new RouteTable(context, exposed, List.of(new HttpsRedirect(httpsPort)), null);
+    return serverContext(new IngressHandler(context, routes, null)::handle, null);
+  }
+
+  private IngressContext newContext(IngressSettings current) {
+    var completion = new RequestCompletion(limiter, wiring, current);
+    var bodies = new RequestBody(current, materializer(), bodyBudget, completion);
+    return new IngressContext(
+        system, current, wiring, services, limiter, completion, bodies, streams);
+  }
+
+  private ApplicationRequestHandler applicationHandler(IngressContext context) {
     int limit = (int) limiter.limit();
     return new ApplicationRequestHandler(
-        new ApplicationRoutes(system, routes, settings, limit, streams, wiring.ticker()), context);
+        new ApplicationRoutes(system, applicationRoutes, settings, limit, streams, wiring.ticker()),
+        context);
   }
 
   private HttpServerContext serverContext(
-      IngressHandler ingress, @Nullable ClusterIngress clusters) {
+      Function<HttpRequest, CompletionStage<HttpResponse>> requests,
+      @Nullable Supplier<SSLEngine> engines) {
     return new HttpServerContext(
-        clusters == null ? ingress::handle : clusters.withHealthChecks(ingress::handle),
+        requests,
         settings.listener().http2(),
         settings.http().h2cUpgrade(),
-        tls.<Supplier<SSLEngine>>map(loaded -> loaded::newEngine).orElse(null),
+        engines,
         settings.requests().timeout(),
         clients,
         settings.security().limits(),

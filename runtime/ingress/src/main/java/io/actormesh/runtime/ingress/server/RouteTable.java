@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.application.ApplicationRequestHandler;
@@ -36,6 +38,7 @@ final class RouteTable {
   private final @Nullable ApplicationRequestHandler application;
   private final Cors cors;
   private final boolean exposesContracts;
+  private final boolean corsByRoute;
 
   /**
    * Creates the routes of the contracts, and starts the extensions.
@@ -50,6 +53,7 @@ final class RouteTable {
     IngressSettings settings = context.settings();
     this.matchers = extensions.stream().map(e -> e.start(context)).toArray(RouteMatcher[]::new);
     this.exposed = exposed;
+    this.corsByRoute = Stream.of(matchers).anyMatch(RouteMatcher::hasCors);
     this.contracts = new ContractRoutes(context, exposed);
     this.pages = new ApiDocumentRoutes(settings, exposed, context.wiring().observer());
     this.application = application;
@@ -62,8 +66,14 @@ final class RouteTable {
     return exposed.all().stream().map(route -> route.label()).toList();
   }
 
-  Cors cors() {
-    return cors;
+  /**
+   * Returns the CORS settings for a request, which has not been checked or routed yet.
+   *
+   * @param parsed whether the request is well-formed
+   */
+  Cors cors(RequestExchange exchange, boolean parsed) {
+    IngressRoute route = corsByRoute && parsed ? ofExtensions(exchange, exchange.path()) : null;
+    return route == null ? cors : requireNonNullElse(route.cors(), cors);
   }
 
   /**
