@@ -12,13 +12,16 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Shows which endpoint the queried node would currently route a call to, and why.",
+      "For a path or a URL, shows which route of the node's ingress the request matches.",
       "The result comes from the actual routing logic, but no call is made."
     })
 final class ExplainCommand implements Callable<Integer> {
 
   private final CommandContext context;
 
-  @Parameters(paramLabel = "<service>", description = "The name of the service to call.")
+  @Parameters(
+      paramLabel = "<service>",
+      description = "The name of the service to call, or the path or URL of a request.")
   private String service = "";
 
   @Option(
@@ -26,6 +29,12 @@ final class ExplainCommand implements Callable<Integer> {
       paramLabel = "<name>",
       description = "The name of the operation to call.")
   private String operation = "";
+
+  @Option(
+      names = {"-X", "--method"},
+      paramLabel = "<method>",
+      description = "The HTTP method of a request. Default: GET.")
+  private String method = "";
 
   @Option(names = "--caller", paramLabel = "<name>", description = "The calling service or node.")
   private String caller = "";
@@ -57,20 +66,43 @@ final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    boolean isRequest = service.contains("/");
+    if (isRequest
+        ? !(operation + caller + identity + key).isEmpty() || !arguments.isEmpty()
+        : !method.isEmpty()) {
+      throw new CommandFailure(
+          ExitStatus.USAGE,
+          isRequest
+              ? "A path or a URL takes only --method and --header."
+              : "--method requires a path or a URL. For a service, use --operation.");
+    }
     AdminRequest request =
-        AdminRequest.get("services", service, "explain")
-            .with("operation", operation)
-            .with("caller", caller)
-            .with("identity", identity)
-            .with("entity-key", key);
+        isRequest
+            ? AdminRequest.get("routes", "explain").with("url", service).with("method", method)
+            : AdminRequest.get("services", service, "explain")
+                .with("operation", operation)
+                .with("caller", caller)
+                .with("identity", identity)
+                .with("entity-key", key);
     for (Map.Entry<String, String> header : headers.entrySet()) {
       request = request.with("header:" + header.getKey(), header.getValue());
     }
     for (Map.Entry<String, String> argument : arguments.entrySet()) {
       request = request.with("argument:" + argument.getKey(), argument.getValue());
     }
-    context.show(context.newClient().execute(request).body(), this::printExplanation);
+    context.show(
+        context.newClient().execute(request).body(),
+        isRequest ? this::printRoute : this::printExplanation);
     return ExitStatus.SUCCESS.code();
+  }
+
+  private void printRoute(JsonNode response) {
+    context.println(
+        response.has("route")
+            ? "The request matches the route " + response.path("route").asText() + "."
+            : "The request matches no route.");
+    printField("Setting", response, "setting");
+    printField("Action", response, "action");
   }
 
   private void printExplanation(JsonNode response) {

@@ -7,6 +7,7 @@ import io.actormesh.runtime.contract.SchemaOperations;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.failure.FailureCode;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,9 @@ final class MeshRoutes {
         view(
             "/mesh/v1/services/{name}/explain",
             (request, name) -> renderAsync(() -> explain(request, name))),
+        view(
+            "/mesh/v1/routes/explain",
+            (request, name) -> renderAsync(() -> explainRequest(request))),
         view("/mesh/v1/services/{name}/keys", this::keys),
         view(
             "/mesh/v1/services/{name}/mirrored",
@@ -103,6 +107,33 @@ final class MeshRoutes {
     return mesh.explain(name, request.getUri().query().toMap())
         .map(explanation -> ok(explanation))
         .orElseGet(() -> unknownService(mesh, name, path));
+  }
+
+  private HttpResponse explainRequest(HttpRequest request) {
+    String path = request.getUri().path();
+    Map<String, String> query = request.getUri().query().toMap();
+    Map<String, String> headers = new HashMap<>();
+    query.forEach(
+        (name, value) -> {
+          if (name.startsWith("header:")) {
+            headers.put(name.substring("header:".length()), value);
+          }
+        });
+    try {
+      return mesh.explainRequest(
+              query.getOrDefault("method", "GET"), query.getOrDefault("url", "/"), headers)
+          .map(MeshRoutes::ok)
+          .orElseGet(
+              () ->
+                  JsonResponses.problem(
+                      FailureCode.NOT_FOUND,
+                      404,
+                      "This node has no HTTP port. Query a node that has one.",
+                      path));
+    } catch (IllegalArgumentException invalid) {
+      return JsonResponses.problem(
+          FailureCode.BAD_REQUEST, 400, String.valueOf(invalid.getMessage()), path);
+    }
   }
 
   private static HttpResponse unknownOperation(

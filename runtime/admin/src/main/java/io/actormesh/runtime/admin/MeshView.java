@@ -52,6 +52,17 @@ public interface MeshView {
    */
   Optional<Map<String, Object>> explain(String service, Map<String, String> attributes);
 
+  /**
+   * Describes the route that a request to this node's ingress would match, or returns empty if the
+   * node has no ingress.
+   *
+   * @throws IllegalArgumentException if the method or the URL is invalid
+   */
+  default Optional<Map<String, String>> explainRequest(
+      String method, String url, Map<String, String> headers) {
+    return Optional.empty();
+  }
+
   /** Returns whether the policy of a service has {@code faults} rules. */
   default boolean injectsFaults(String service) {
     return false;

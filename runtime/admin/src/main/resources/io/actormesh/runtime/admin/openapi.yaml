@@ -177,6 +177,33 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Explanation'}
         default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/routes/explain:
+    get:
+      summary: Explain which route of this node's ingress a request would match
+      parameters:
+      - {name: url, in: query, description: The path or the URL of the request., schema: {type: string, default: /}}
+      - {name: method, in: query, description: The HTTP method., schema: {type: string, default: GET}}
+      - name: headers
+        in: query
+        description: The request headers, named header:<name>.
+        style: form
+        explode: true
+        schema:
+          type: object
+          additionalProperties: {type: string}
+      responses:
+        '200':
+          description: The route and its action.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [action]
+                properties:
+                  route: {type: string, description: The name of the route. It is absent if no route matches.}
+                  setting: {type: string, description: The configuration path of a proxy route.}
+                  action: {type: string, description: What the ingress would do with the request.}
+        default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/services/{name}/keys:
     get:
       summary: Get the partition placement of a keyed service

@@ -86,6 +86,12 @@ final class FakeMesh implements MeshView {
   }
 
   @Override
+  public Optional<Map<String, String>> explainRequest(
+      String method, String url, Map<String, String> headers) {
+    return Optional.of(Map.of("route", "/*", "action", "forward to site as " + url));
+  }
+
+  @Override
   public Optional<Map<String, Object>> explain(String service, Map<String, String> attributes) {
     return service.equals("stock")
         ? Optional.of(Map.of("picked", "n2/0", "asked", attributes))

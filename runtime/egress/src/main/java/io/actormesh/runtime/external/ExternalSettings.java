@@ -141,4 +141,32 @@ public record ExternalSettings(
   private static Optional<String> nonEmpty(Config config, String key) {
     return Optional.of(config.getString(key)).filter(Predicate.not(String::isEmpty));
   }
+
+  /** Returns whether other settings differ at most in the elements of a static list. */
+  boolean differsOnlyInEndpoints(ExternalSettings other) {
+    return endpoints.isEmpty() == other.endpoints.isEmpty()
+        && withoutEndpoints().equals(other.withoutEndpoints());
+  }
+
+  private ExternalSettings withoutEndpoints() {
+    return new ExternalSettings(
+        service,
+        discovery,
+        lookup,
+        port,
+        secure,
+        tls,
+        lookupInterval,
+        connectTimeout,
+        deadline,
+        deadlineConfigured,
+        maxAttempts,
+        maxInFlight,
+        autoMaxInFlight,
+        maxReply,
+        serverName,
+        healthCheck,
+        http2,
+        List.of());
+  }
 }

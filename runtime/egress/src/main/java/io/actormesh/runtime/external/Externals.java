@@ -42,7 +42,7 @@ public final class Externals implements AutoCloseable {
   private record ClientKey(String service, @Nullable String owner) {}
 
   private final ActorSystem<?> system;
-  private final Config external;
+  private volatile Config external;
   private final ExternalEnvironment environment;
   private final InstanceSources sources;
   private final Executor blocking;
@@ -111,6 +111,52 @@ public final class Externals implements AutoCloseable {
    */
   public ExternalCalls calls(String service) {
     return service(service).calls();
+  }
+
+  /**
+   * Returns the services that have started with settings that a {@linkplain #reload reload} cannot
+   * change.
+   */
+  public List<String> requiringRestart(Config next) {
+    return ExternalSettings.configured(next).stream()
+        .filter(
+            name -> {
+              Service running = services.get(name);
+              return running != null
+                  && !running.settings().differsOnlyInEndpoints(ExternalSettings.of(next, name));
+            })
+        .toList();
+  }
+
+  /**
+   * Starts the new services of a section, and replaces the static endpoints of the others. Requests
+   * to a removed endpoint complete. If this method throws, no endpoint has changed.
+   *
+   * @param switchRoutes makes the callers use the new services, before any endpoint is removed
+   */
+  public synchronized void reload(Config next, Runnable switchRoutes) {
+    Config previous = external;
+    external = next;
+    try {
+      ExternalSettings.configured(next).forEach(this::service);
+      // A service that an earlier reload has removed needs its endpoints before its routes.
+      ExternalSettings.configured(next).stream()
+          .filter(name -> !previous.root().containsKey(name))
+          .forEach(name -> updateEndpoints(service(name)));
+      switchRoutes.run();
+    } catch (RuntimeException e) {
+      external = previous;
+      throw e;
+    }
+    services.values().forEach(this::updateEndpoints);
+  }
+
+  private void updateEndpoints(Service service) {
+    if (!service.settings().endpoints().isEmpty()) {
+      service
+          .endpoints()
+          .update(ExternalSettings.of(external, service.settings().service()).endpoints());
+    }
   }
 
   /**

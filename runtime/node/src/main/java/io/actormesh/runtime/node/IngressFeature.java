@@ -9,6 +9,7 @@ import io.actormesh.runtime.telemetry.MetricSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The HTTP ingress. Its classes are loaded only if the node has an HTTP port. */
 record IngressFeature(
@@ -38,6 +39,7 @@ record IngressFeature(
           Phase.OPENING, "open the HTTP port", () -> NodeStart.withBindTimeout(open(hooks)));
       hooks.warnings(
           "front-door", () -> ports.ingress().map(IngressPort::warnings).orElse(List.of()));
+      hooks.warnings("routes", () -> Stream.ofNullable(ports.reloadFailure).toList());
     }
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -17,6 +18,12 @@ interface IngressPort {
   List<String> warnings();
 
   List<HardLimitUsage> hardLimitUsage();
+
+  /** Replaces the routes and the access rules with the ones of another plan. */
+  void reload(NodePlan next);
+
+  /** Describes the route that a request would match. */
+  Map<String, String> explain(String method, String url, Map<String, String> headers);
 
   /**
    * Starts draining the ingress. Clients are signaled to close their connections, but all requests

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,20 +53,26 @@ final class IngressStart {
             explainAuthorizer(plan.settings(), HttpThreads.ADMIN.executor(node.system())),
             node.telemetry().requests(node.timers()));
     Optional<ClusterIngress> clusters = clusterIngress(node);
-    List<IngressExtension> extensions = new ArrayList<>(clusters.stream().toList());
-    extensions.add(new ProxyExtension(plan.settings().ingress().proxy(), node.externals()::calls));
+
     return Ingress.start(
             node.system(),
             settings(plan),
             plan.exposed(),
             NodeRouteContext.createRoutes(node),
-            extensions,
+            extensions(node, plan, clusters),
             wiring)
         .thenApply(
             ingress -> {
               ingress.memoryBudgets().forEach(node.metrics()::addMemoryBudget);
-              return new OpenIngress(ingress, clusters);
+              return new OpenIngress(node, ingress, clusters);
             });
+  }
+
+  private static List<IngressExtension> extensions(
+      NodeParts node, NodePlan plan, Optional<ClusterIngress> clusters) {
+    List<IngressExtension> extensions = new ArrayList<>(clusters.stream().toList());
+    extensions.add(new ProxyExtension(plan.settings().ingress().proxy(), node.externals()::calls));
+    return extensions;
   }
 
   /** Returns whether the conditions of the readiness probe hold. */
@@ -116,7 +123,7 @@ final class IngressStart {
         .map(operation -> policy.operation(operation.name()).deadline());
   }
 
-  private record OpenIngress(Ingress ingress, Optional<ClusterIngress> clusters)
+  private record OpenIngress(NodeParts node, Ingress ingress, Optional<ClusterIngress> clusters)
       implements IngressPort {
 
     @Override
@@ -134,6 +141,18 @@ final class IngressStart {
     @Override
     public List<HardLimitUsage> hardLimitUsage() {
       return ingress.limitUsage();
+    }
+
+    @Override
+    public void reload(NodePlan next) {
+      ingress.reload(
+          IngressSettings.of(next.settings(), longestDeadline(node.plan())),
+          extensions(node, next, clusters));
+    }
+
+    @Override
+    public Map<String, String> explain(String method, String url, Map<String, String> headers) {
+      return ingress.explain(method, url, headers);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.actormesh.runtime.tracing.Tracing;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -70,5 +71,16 @@ public final class ManagedNode {
   /** Returns whether the application itself has closed or killed the node. */
   public boolean wasStoppedByApplication() {
     return node.lifecycle().wasStoppedByApplication();
+  }
+
+  /**
+   * Applies the proxy routes, the ingress's access rules and the static endpoints of another
+   * configuration. Must not be called concurrently.
+   *
+   * @param source returns a builder with the same declarations; its exception fails the reload
+   * @return whether the configuration was applied. Otherwise, the node reports the reason
+   */
+  public boolean reload(Supplier<MeshNodeBuilder> source) {
+    return new RouteReload(node.parts()).run(() -> source.get().plan());
   }
 }

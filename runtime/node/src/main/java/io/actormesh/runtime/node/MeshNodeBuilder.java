@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.Config;
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.EventConsumer;
@@ -404,23 +405,37 @@ public final class MeshNodeBuilder {
     ClassPreloader preloader = ClassPreloader.start();
     try {
       Externals.allowHostHeader();
-      NodePlan plan =
-          NodePlan.of(
-              application,
-              environment,
-              hostings,
-              readTypes,
-              consumers,
-              exposed,
-              httpRoutes,
-              checks,
-              openTelemetry);
-      return NodeStart.start(plan, new StartedParts(Timers.system(), observer));
+
+      return NodeStart.start(plan(), new StartedParts(Timers.system(), observer));
     } finally {
       // Preloading is no longer useful, because the synchronous part of startup has either
       // completed or failed.
       preloader.stop();
     }
+  }
+
+  NodePlan plan() {
+    return NodePlan.of(
+        application,
+        environment,
+        hostings,
+        readTypes,
+        consumers,
+        exposed,
+        httpRoutes,
+        checks,
+        openTelemetry);
+  }
+
+  /**
+   * Validates the configuration like {@link #start}, and returns its warnings without starting a
+   * node.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<Finding> validate() {
+    return plan().warnings();
   }
 
   /**

@@ -265,4 +265,10 @@ final class NodeMeshView implements MeshView {
     boolean down = node.links().openToAllHosts(node.id()).get(other.name()) == LinkState.DOWN;
     return down && other.lostBy().isEmpty() ? List.of(node.name()) : other.lostBy();
   }
+
+  @Override
+  public Optional<Map<String, String>> explainRequest(
+      String method, String url, Map<String, String> headers) {
+    return node.ports().ingress().map(ingress -> ingress.explain(method, url, headers));
+  }
 }

@@ -9,6 +9,9 @@ final class OpenPorts {
 
   private volatile @Nullable IngressPort ingress;
 
+  /** The reason why the latest reload of the routes has failed, or null. */
+  volatile @Nullable String reloadFailure;
+
   void setIngress(IngressPort open) {
     ingress = open;
   }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -40,6 +41,7 @@ public final class ClusterIngress implements IngressExtension {
 
   private final Exports exports;
   private final TrustedClusters trusted;
+  private final AtomicBoolean watching = new AtomicBoolean();
   private volatile boolean draining;
 
   /** Loads the certificate authorities of the remote clusters. */
@@ -50,7 +52,9 @@ public final class ClusterIngress implements IngressExtension {
 
   @Override
   public RouteMatcher start(IngressContext context) {
-    trusted.watch(context.system());
+    if (watching.compareAndSet(false, true)) {
+      trusted.watch(context.system());
+    }
     ExportedOperations operations = new ExportedOperations(exports, context.wiring());
     ClusterCallRoute calls = new ClusterCallRoute(trusted, operations);
     ClusterStreamRoute streams =

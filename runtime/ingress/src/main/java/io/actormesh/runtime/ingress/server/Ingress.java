@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -199,6 +200,23 @@ public final class Ingress {
    */
   public InetSocketAddress address() {
     return server.localAddress();
+  }
+
+  /**
+   * Replaces the routes, the access rules and the CORS settings in one step. Connections stay open,
+   * and running requests keep their routes. If this method throws, nothing has changed.
+   */
+  public void reload(IngressSettings next, List<? extends IngressExtension> extensions) {
+    parts.handler = parts.newHandler(next, extensions);
+  }
+
+  /**
+   * Describes the route that a request would match, without sending it.
+   *
+   * @throws IllegalArgumentException if the URL is invalid
+   */
+  public Map<String, String> explain(String method, String url, Map<String, String> headers) {
+    return new RouteExplanation(parts).of(method, url, headers);
   }
 
   /** Returns the bound port. */

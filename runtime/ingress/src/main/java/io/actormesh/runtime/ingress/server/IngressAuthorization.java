@@ -22,27 +22,36 @@ import org.jspecify.annotations.Nullable;
 final class IngressAuthorization {
 
   private final @Nullable Authenticator authenticator;
+  private final ActorSystem<?> system;
   private volatile @Nullable Cancellable refreshTask;
 
-  private IngressAuthorization(@Nullable Authenticator authenticator) {
+  private IngressAuthorization(ActorSystem<?> system, @Nullable Authenticator authenticator) {
 
     this.authenticator = authenticator;
+    this.system = system;
   }
 
   static IngressAuthorization of(
       ActorSystem<?> system, IngressSecurity security, IngressWiring wiring) {
-    if (!security.hasAccessControl()) {
-      return new IngressAuthorization(null);
-    }
-    Authenticator authenticator =
-        Authenticator.open(
-            security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
-    return new IngressAuthorization(authenticator);
+    return new IngressAuthorization(
+        system, security.hasAccessControl() ? open(system, security, wiring) : null);
+  }
+
+  private static Authenticator open(
+      ActorSystem<?> system, IngressSecurity security, IngressWiring wiring) {
+    return Authenticator.open(
+        security.auth(), InstantSource.system(), wiring.ticker(), blocking(system));
   }
 
   /** Returns the authorizer, or null if authentication and access control are disabled. */
   @Nullable RequestAuthorizer authorizer(IngressContext context) {
-    return authenticator == null ? null : new RequestAuthorizer(authenticator, context);
+    IngressSecurity security = context.settings().security();
+    if (!security.hasAccessControl()) {
+      return null;
+    }
+    // A reload can add the first rule. It cannot add keys, so that authenticator needs no refresh.
+    return new RequestAuthorizer(
+        authenticator == null ? open(system, security, context.wiring()) : authenticator, context);
   }
 
   /**
