@@ -39,6 +39,11 @@ public abstract class PublisherContract<T> {
   /** Returns whether the source has noticed a cancellation. */
   protected abstract boolean isReleased();
 
+  /** Returns the signal that the subscriber receives if the source fails. */
+  protected String signalOfFailure() {
+    return "!";
+  }
+
   /** Runs the tasks that wait for an event loop that the test controls. */
   protected void runTasks() {}
 
@@ -81,9 +86,9 @@ public abstract class PublisherContract<T> {
   void failureNeedsNoDemand() throws Exception {
     readFirst(1);
     end(false);
-    awaitSignals("a!");
+    awaitSignals("a" + signalOfFailure());
     request(1);
-    assertQuiet("a!");
+    assertQuiet("a" + signalOfFailure());
   }
 
   @Test

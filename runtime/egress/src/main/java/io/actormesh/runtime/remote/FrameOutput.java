@@ -1,18 +1,16 @@
 package io.actormesh.runtime.remote;
 
 import io.actormesh.runtime.external.http.StreamedBody;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
 
 /**
  * The outgoing HTTP body of a streaming call. It combines the frames that are sent while the
  * previous chunk is being written. Confined to the event loop, except for {@link #post}.
  */
-final class FrameOutput implements StreamedBody, Subscription {
+final class FrameOutput extends BufferedPublisher<ByteString> implements StreamedBody {
 
   /** High-water mark: no elements are sent while this many bytes wait to be written. */
   private static final int MAX_PENDING_BYTES = 64 * 1024;
@@ -20,10 +18,9 @@ final class FrameOutput implements StreamedBody, Subscription {
   private final Executor loop;
   private final Runnable afterTask;
   private ByteString pending = ByteString.emptyByteString();
-  private @Nullable Subscriber<? super ByteString> subscriber;
-  private boolean demanded;
+
   private boolean flushScheduled;
-  private boolean ended;
+  private boolean closed;
 
   /** Creates a body that runs {@code afterTask} after each task that {@link #post} has run. */
   FrameOutput(Executor loop, Runnable afterTask) {
@@ -57,7 +54,7 @@ final class FrameOutput implements StreamedBody, Subscription {
   }
 
   void send(ClusterFrame type, byte[] body) {
-    if (!ended) {
+    if (!closed) {
       pending = pending.concat(type.encode(body));
       scheduleFlush();
     }
@@ -65,7 +62,7 @@ final class FrameOutput implements StreamedBody, Subscription {
 
   /** Ends the body after the pending frames. */
   void end() {
-    ended = true;
+    closed = true;
     scheduleFlush();
   }
 
@@ -78,37 +75,32 @@ final class FrameOutput implements StreamedBody, Subscription {
 
   private void flush() {
     flushScheduled = false;
-    Subscriber<? super ByteString> writer = subscriber;
-    if (writer != null && demanded && pending.nonEmpty()) {
-      ByteString chunk = pending;
-      pending = ByteString.emptyByteString();
-      demanded = false;
-      writer.onNext(chunk);
+    if (closed) {
+      end(null);
     }
-    if (subscriber != null && ended && pending.isEmpty()) {
-      Subscriber<? super ByteString> last = subscriber;
-      subscriber = null;
-      last.onComplete();
-    }
+    deliver();
   }
 
   @Override
-  public void subscribe(Subscriber<? super ByteString> writer) {
-    subscriber = writer;
-    writer.onSubscribe(this);
-  }
-
-  /** Allows one chunk, because both HTTP writers request one chunk at a time. */
-  @Override
-  public void request(long count) {
-    demanded = true;
-    scheduleFlush();
+  protected void onLoop(Runnable task) {
+    post(task);
   }
 
   @Override
-  public void cancel() {
-    subscriber = null;
-    ended = true;
+  protected boolean isEmpty() {
+    return pending.isEmpty();
+  }
+
+  @Override
+  protected ByteString take() {
+    ByteString chunk = pending;
+    pending = ByteString.emptyByteString();
+    return chunk;
+  }
+
+  @Override
+  protected void onCancel() {
+    closed = true;
     pending = ByteString.emptyByteString();
   }
 }

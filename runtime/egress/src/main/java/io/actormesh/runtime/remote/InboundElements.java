@@ -2,20 +2,21 @@ package io.actormesh.runtime.remote;
 
 import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Flow;
-import org.jspecify.annotations.Nullable;
+import org.reactivestreams.FlowAdapters;
 
 /**
  * Receives a stream from another cluster, and grants credit as its single subscriber consumes the
  * elements. The publisher and subscription methods may be called from any thread. All state is
  * confined to the event loop.
  */
-final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscription {
+final class InboundElements extends BufferedPublisher<ByteBuf> implements Flow.Publisher<ByteBuf> {
 
   /** The initial credit, which is granted at the first demand. */
   private static final int WINDOW_BYTES = 256 * 1024;
@@ -25,14 +26,10 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
 
   private final FrameOutput output;
   private final Queue<byte[]> queue = new ArrayDeque<>();
-  private Flow.@Nullable Subscriber<? super ByteBuf> subscriber;
-  private @Nullable StreamFailure failure;
-  private long demand;
+
   private long credit;
   private long creditToGrant = WINDOW_BYTES;
   private long queuedBytes;
-  private boolean subscribed;
-  private boolean ended;
 
   InboundElements(FrameOutput output) {
     this.output = output;
@@ -43,11 +40,6 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
     return (long) bytes + ELEMENT_OVERHEAD;
   }
 
-  /** Returns whether no more elements are expected. Some may still wait for the subscriber. */
-  boolean isEnded() {
-    return ended;
-  }
-
   long bufferedBytes() {
     return queuedBytes;
   }
@@ -55,7 +47,7 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
   void onElement(byte[] element) {
     if (credit <= 0) {
       abort(new StreamFailure(StreamFault.INTERNAL, "The other cluster exceeded its credit"));
-    } else if (!ended) {
+    } else if (!isEnded()) {
       credit -= cost(element.length);
       queuedBytes += element.length;
       queue.add(element);
@@ -63,18 +55,9 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
     }
   }
 
-  /** Ends the stream after the buffered elements. The cause is null for a normal end. */
-  void end(@Nullable StreamFailure cause) {
-    if (!ended) {
-      ended = true;
-      failure = cause;
-      deliver();
-    }
-  }
-
   /** Cancels the producer, and fails the stream after the buffered elements. */
   void abort(StreamFailure cause) {
-    if (!ended) {
+    if (!isEnded()) {
       output.send(ClusterFrame.CANCEL);
       end(cause);
     }
@@ -82,31 +65,37 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
 
   /** Aborts the stream if it has no subscriber yet. */
   void abortIfUnread(StreamFailure cause) {
-    if (!subscribed) {
+    if (!isSubscribed()) {
       abort(cause);
     }
   }
 
-  private void deliver() {
-    Flow.Subscriber<? super ByteBuf> reader = subscriber;
-    if (reader == null) {
-      return;
-    }
-    while (demand > 0 && !queue.isEmpty()) {
-      byte[] element = queue.remove();
-      demand--;
-      queuedBytes -= element.length;
-      creditToGrant += cost(element.length);
-      reader.onNext(Unpooled.wrappedBuffer(element));
-    }
-    if (ended && queue.isEmpty()) {
-      subscriber = null;
-      if (failure == null) {
-        reader.onComplete();
-      } else {
-        reader.onError(failure);
-      }
-    } else if (!ended && demand > 0 && creditToGrant >= WINDOW_BYTES / 4) {
+  @Override
+  public void subscribe(Flow.Subscriber<? super ByteBuf> reader) {
+    subscribe(FlowAdapters.toSubscriber(reader));
+  }
+
+  @Override
+  protected void onLoop(Runnable task) {
+    output.post(task);
+  }
+
+  @Override
+  protected boolean isEmpty() {
+    return queue.isEmpty();
+  }
+
+  @Override
+  protected ByteBuf take() {
+    byte[] element = queue.remove();
+    queuedBytes -= element.length;
+    creditToGrant += cost(element.length);
+    return Unpooled.wrappedBuffer(element);
+  }
+
+  @Override
+  protected void onStarved() {
+    if (creditToGrant >= WINDOW_BYTES / 4) {
       int granted = (int) Math.min(creditToGrant, Integer.MAX_VALUE);
       credit += granted;
       creditToGrant -= granted;
@@ -115,33 +104,9 @@ final class InboundElements implements Flow.Publisher<ByteBuf>, Flow.Subscriptio
   }
 
   @Override
-  public void subscribe(Flow.Subscriber<? super ByteBuf> reader) {
-    output.post(
-        () -> {
-          subscribed = true;
-          subscriber = reader;
-          reader.onSubscribe(this);
-          deliver();
-        });
-  }
-
-  @Override
-  public void request(long count) {
-    output.post(
-        () -> {
-          demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
-          deliver();
-        });
-  }
-
-  @Override
-  public void cancel() {
-    output.post(
-        () -> {
-          subscriber = null;
-          queue.clear();
-          queuedBytes = 0;
-          abort(new StreamFailure(StreamFault.CANCELLED, "The consumer canceled the stream"));
-        });
+  protected void onCancel() {
+    queue.clear();
+    queuedBytes = 0;
+    abort(new StreamFailure(StreamFault.CANCELLED, "The consumer canceled the stream"));
   }
 }

@@ -1,5 +1,7 @@
 package io.actormesh.grpc.server;
 
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.telemetry.StreamEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,16 @@ abstract class CallScope {
 
   /** Ends the call with an error. Does nothing if it has already ended. */
   abstract void fail(Throwable failure);
+
+  /** Ends the call with an error, and records the given outcome if the call has a stream. */
+  abstract void abort(StreamEnd outcome, Throwable failure);
+
+  final void cancel() {
+    if (isOpen()) {
+      abort(
+          StreamEnd.CANCELLED, Problems.of(FailureCode.CANCELLED, "The client canceled the call."));
+    }
+  }
 
   final boolean isOpen() {
     return open;

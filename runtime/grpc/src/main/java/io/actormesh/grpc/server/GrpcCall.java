@@ -1,6 +1,5 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.http.PublishedBody;
@@ -146,7 +145,8 @@ final class GrpcCall extends CallScope {
 
   /** Starts a streamed response, which {@link #complete} or {@link #fail} ends. */
   OutboundMessages startReplies(Runnable onReady) {
-    OutboundMessages body = new OutboundMessages(this, onReady);
+    OutboundMessages body =
+        new OutboundMessages(this, settings().stream(), context.wiring().ticker(), onReady);
     replies = body;
     startDeadline();
     response.complete(
@@ -166,19 +166,12 @@ final class GrpcCall extends CallScope {
     }
   }
 
-  void cancel() {
-    if (isOpen()) {
-      abort(
-          StreamEnd.CANCELLED, Problems.of(FailureCode.CANCELLED, "The client canceled the call."));
-    }
-  }
-
   @Override
   void fail(Throwable failure) {
     abort(replies == null ? StreamEnd.REFUSED : StreamEnd.FAILED, failure);
   }
 
-  /** Ends the call with an error, and records the given outcome if the call has a stream. */
+  @Override
   void abort(StreamEnd outcome, Throwable failure) {
     if (!close()) {
       return;

@@ -1,56 +1,55 @@
 package io.actormesh.grpc.server;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.stream.StreamSettings;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
 
 /**
- * The body and trailers of a streamed response. It buffers nothing: the producer sends a chunk only
- * when the previous one has been written. Must be used on the call's event loop.
+ * The body and trailers of a streamed response. The producer sends a chunk only when the previous
+ * one has been written. Must be used on the call's event loop.
  */
-final class OutboundMessages implements Publisher<ByteString>, Subscription, ResponseTrailers {
+final class OutboundMessages extends BufferedPublisher<ByteString> implements ResponseTrailers {
 
-  private final GrpcCall call;
+  private final CallScope call;
+  private final StreamSettings settings;
+  private final Ticker ticker;
   private final Runnable onReady;
-  private final Duration writeTimeout;
-  private @Nullable Subscriber<? super ByteString> writer;
-  private @Nullable List<HttpHeader> trailers;
-  private boolean ready;
+  private final ReadDeadline deadline;
+  private ByteString pending = ByteString.emptyByteString();
+  private List<HttpHeader> trailers = List.of();
   private boolean timerRunning;
   private boolean stalled;
-  private long sentNanos;
 
-  /** Creates a body that runs {@code onReady} whenever {@link #send} may be called once more. */
-  OutboundMessages(GrpcCall call, Runnable onReady) {
+  /** Creates a body that runs {@code onReady} whenever {@link #isReady} may have become true. */
+  OutboundMessages(CallScope call, StreamSettings settings, Ticker ticker, Runnable onReady) {
     this.call = call;
+    this.settings = settings;
+    this.ticker = ticker;
     this.onReady = onReady;
-    this.writeTimeout = call.settings().stream().writeTimeout();
+    this.deadline = settings.newReadDeadline(ticker.nowNanos());
   }
 
   boolean isReady() {
-    return ready && trailers == null;
+    return hasDemand() && !isEnded();
   }
 
-  /** Sends one or more framed messages. Requires {@link #isReady}. */
+  /** Sends one or more framed messages. */
   void send(ByteString frames) {
-    if (writer == null || !isReady()) {
-      throw new IllegalStateException("The previous messages have not been written yet");
+    pending = pending.concat(frames);
+    deadline.onWrite(frames.size(), ticker.nowNanos());
+    if (!timerRunning && settings.hasFixedWriteTimeout()) {
+      startTimer(settings.writeTimeout());
     }
-    ready = false;
-    sentNanos = call.nowNanos();
-    if (!timerRunning && call.settings().stream().hasFixedWriteTimeout()) {
-      startTimer(writeTimeout);
-    }
-    writer.onNext(frames);
+    deliver();
   }
 
   private void startTimer(Duration delay) {
@@ -60,22 +59,23 @@ final class OutboundMessages implements Publisher<ByteString>, Subscription, Res
 
   private void checkProgress() {
     timerRunning = false;
-    if (ready) {
+    if (hasDemand()) {
       return;
     }
-    Duration left = writeTimeout.minusNanos(call.nowNanos() - sentNanos);
-    if (left.isNegative() || left.isZero()) {
-      stalled = true;
-      call.abort(
-          StreamEnd.STALLED,
-          Problems.limit(
-              FailureCode.STREAM_UNREAD,
-              "The client read nothing for " + writeTimeout.toMillis() + " ms.",
-              "ingress.stream.write-timeout",
-              writeTimeout.toMillis()));
-    } else {
-      startTimer(left);
+    long left = deadline.remainingNanos(ticker.nowNanos());
+    if (left > 0) {
+      startTimer(Duration.ofNanos(left));
+      return;
     }
+    stalled = true;
+    long millis = settings.writeTimeout().toMillis();
+    call.abort(
+        StreamEnd.STALLED,
+        Problems.limit(
+            FailureCode.STREAM_UNREAD,
+            "The client read nothing for " + millis + " ms.",
+            "ingress.stream.write-timeout",
+            millis));
   }
 
   /**
@@ -83,38 +83,43 @@ final class OutboundMessages implements Publisher<ByteString>, Subscription, Res
    */
   void finish(List<HttpHeader> fields) {
     trailers = fields;
-    if (writer != null && stalled) {
-      writer.onError(new TruncatedResponseException());
-    } else if (writer != null) {
-      writer.onComplete();
+    if (stalled) {
+      pending = ByteString.emptyByteString();
     }
+    end(stalled ? new TruncatedResponseException() : null);
   }
 
   @Override
-  public void subscribe(Subscriber<? super ByteString> subscriber) {
-    boolean finished = trailers != null;
-    writer = subscriber;
-    subscriber.onSubscribe(this);
-    if (finished) {
-      subscriber.onComplete();
-    }
+  public List<HttpHeader> get() {
+    return trailers;
   }
 
   @Override
-  public void request(long count) {
-    ready = true;
+  protected void onLoop(Runnable task) {
+    task.run();
+  }
+
+  @Override
+  protected boolean isEmpty() {
+    return pending.isEmpty();
+  }
+
+  @Override
+  protected ByteString take() {
+    ByteString chunk = pending;
+    pending = ByteString.emptyByteString();
+    return chunk;
+  }
+
+  @Override
+  protected void onRequest() {
     // Posting prevents recursion, and lets the response start before the producer runs.
     call.post(onReady);
   }
 
   @Override
-  public void cancel() {
-    writer = null;
+  protected void onCancel() {
+    pending = ByteString.emptyByteString();
     call.cancel();
-  }
-
-  @Override
-  public List<HttpHeader> get() {
-    return trailers == null ? List.of() : trailers;
   }
 }

@@ -15,13 +15,10 @@ import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
 import org.apache.pekko.stream.Outlet;
-import org.apache.pekko.stream.stage.AbstractInOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
-import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes stream elements as a response body. Batches small elements, sends heartbeats while the
@@ -75,73 +72,50 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
     return new Logic();
   }
 
-  private enum Timer {
-    IDLE_CHECK,
-    LINGER_ELAPSED
-  }
-
-  private final class Logic extends TimerGraphStageLogic {
+  private final class Logic extends ReplyStageLogic<ByteString> {
 
     private ByteArrayOutputStream chunk = new ByteArrayOutputStream(512);
-    private final StreamIdleTimer idleTimer =
-        new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos());
+
     private final AsyncCallback<Done> flush = createAsyncCallback(done -> flushSoon());
     private int chunkLimit = INITIAL_CHUNK_BYTES;
     private boolean flushing;
     private long elements;
-    private @Nullable StreamEnd outcome;
 
     Logic() {
-      super(shape);
-      setHandlers(in, out, new Handler());
-    }
-
-    @Override
-    public void preStart() {
-      if (!stream.claim()) {
-        failStage(new TruncatedResponseException());
-        return;
-      }
-      AsyncCallback<OpenStream.Abort> abortCallback =
-          createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
-      stream.setAbortHandler(abortCallback::invoke);
-      encoder.writePrefix(chunk);
-      idleTimer.recordWrite(0, ticker.nowNanos());
-      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+      super(
+          shape,
+          stream,
+          problems,
+          new StreamIdleTimer(settings, settings.heartbeat(), ticker.nowNanos()),
+          ticker);
     }
 
     @Override
     public void postStop() {
       stream.recordElementsSent(elements);
-      stream.end(outcome == null ? StreamEnd.CANCELLED : outcome);
+      super.postStop();
     }
 
     @Override
-    public void onTimer(Object key) {
-      if (key == Timer.LINGER_ELAPSED) {
-        failStage(new TruncatedResponseException());
-        return;
-      }
-      long now = ticker.nowNanos();
-      if (isAvailable(out)) {
-        if (outcome == null && chunk.size() == 0 && idleTimer.isHeartbeatDue(now)) {
-          chunk.writeBytes(encoder.heartbeat());
-          write();
-        }
-      } else if (idleTimer.isStalled(now)) {
-        outcome = StreamEnd.STALLED;
-        failStage(new TruncatedResponseException());
-        return;
-      }
-      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    void onStarted() {
+      encoder.writePrefix(chunk);
     }
 
-    private void encode(Object element) {
+    @Override
+    void onIdle() {
+      if (chunk.size() == 0) {
+        chunk.writeBytes(encoder.heartbeat());
+        write();
+      }
+    }
+
+    @Override
+    void onElement(Object element) {
       try {
         encoder.writeElement(element, chunk);
         elements++;
       } catch (RuntimeException | StackOverflowError encodingFailure) {
-        endEarly(StreamEnd.FAILED, problems.apply(encodingFailure));
+        fail(encodingFailure);
         return;
       }
       if (chunk.size() < chunkLimit) {
@@ -187,16 +161,19 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
       }
     }
 
-    private void endEarly(StreamEnd streamEnd, ProblemDetails problem) {
-      if (outcome == null) {
-        cancel(in);
-        encoder.writeProblem(problem, chunk);
-        end(streamEnd);
-      }
+    @Override
+    void onCompleted() {
+      encoder.writeSuffix(chunk);
+      finishIfDemanded();
     }
 
-    private void end(StreamEnd streamEnd) {
-      outcome = streamEnd;
+    @Override
+    void onFailed(ProblemDetails problem) {
+      encoder.writeProblem(problem, chunk);
+      finishIfDemanded();
+    }
+
+    private void finishIfDemanded() {
       if (isAvailable(out)) {
         finishOutput();
       }
@@ -210,7 +187,7 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
       if (chunk.size() > 0) {
         write();
       } else if (mustAbort()) {
-        scheduleOnce(Timer.LINGER_ELAPSED, LINGER);
+        abortAfter(LINGER);
       } else {
         complete(out);
       }
@@ -220,42 +197,19 @@ final class StreamBody extends GraphStage<FlowShape<Object, ByteString>> {
       return outcome != StreamEnd.COMPLETED && encoder.abortsOnFailure();
     }
 
-    private final class Handler extends AbstractInOutHandler {
+    @Override
+    Throwable abortCause() {
+      return new TruncatedResponseException();
+    }
 
-      @Override
-      public void onPush() {
-        encode(grab(in));
-      }
-
-      @Override
-      public void onPull() {
-        if (outcome != null) {
-          finishOutput();
-        } else if (chunk.size() > 0) {
-          write();
-        } else if (!hasBeenPulled(in)) {
-          pull(in);
-        }
-      }
-
-      @Override
-      public void onUpstreamFinish() {
-        if (outcome == null) {
-          encoder.writeSuffix(chunk);
-          end(StreamEnd.COMPLETED);
-        }
-      }
-
-      @Override
-      public void onUpstreamFailure(Throwable failure) {
-        OpenStream.Abort abort = stream.abortReason();
-        if (abort == null) {
-          endEarly(StreamEnd.FAILED, problems.apply(failure));
-        } else {
-          // The upstream failure is a consequence of the abort, so the reason for the abort is
-          // reported instead.
-          endEarly(abort.end(), abort.problem());
-        }
+    @Override
+    void onDemand() {
+      if (outcome != null) {
+        finishOutput();
+      } else if (chunk.size() > 0) {
+        write();
+      } else if (!hasBeenPulled(in)) {
+        pull(in);
       }
     }
   }

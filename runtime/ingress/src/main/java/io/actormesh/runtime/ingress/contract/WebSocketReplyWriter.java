@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.contract;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.http.WebSocketCloseException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
@@ -15,11 +14,8 @@ import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
 import org.apache.pekko.stream.Outlet;
-import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
-import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,61 +66,28 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
     return new Logic();
   }
 
-  private enum Timer {
-    STALLED,
-    LINGER_ELAPSED
-  }
+  private final class Logic extends ReplyStageLogic<String> {
 
-  private final class Logic extends TimerGraphStageLogic {
-
-    private final StreamIdleTimer idleTimer =
-        new StreamIdleTimer(settings, settings.writeTimeout(), ticker.nowNanos());
-    private @Nullable StreamEnd outcome;
     private @Nullable String failureMessage;
 
     Logic() {
-      super(shape);
-      setHandlers(in, out, new Handler());
+      super(
+          shape,
+          stream,
+          problems,
+          new StreamIdleTimer(settings, settings.writeTimeout(), ticker.nowNanos()),
+          ticker);
     }
 
     @Override
-    public void preStart() {
-      if (!stream.claim()) {
-        failStage(new TruncatedResponseException());
-        return;
-      }
-      AsyncCallback<OpenStream.Abort> abortCallback =
-          createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
-      stream.setAbortHandler(abortCallback::invoke);
-      idleTimer.recordWrite(0, ticker.nowNanos());
-      scheduleOnce(Timer.STALLED, idleTimer.nextCheckDelay(ticker.nowNanos()));
-    }
-
-    @Override
-    public void postStop() {
-      stream.end(outcome == null ? StreamEnd.CANCELLED : outcome);
-    }
-
-    @Override
-    public void onTimer(Object key) {
-      if (key == Timer.LINGER_ELAPSED) {
-        failStage(new WebSocketCloseException(stream.closeCode()));
-      } else if (!isAvailable(out) && idleTimer.isStalled(ticker.nowNanos())) {
-        outcome = StreamEnd.STALLED;
-        failStage(new TruncatedResponseException());
-      } else {
-        scheduleOnce(Timer.STALLED, idleTimer.nextCheckDelay(ticker.nowNanos()));
-      }
-    }
-
-    private void encode(Object element) {
+    void onElement(Object element) {
       try {
         byte[] text = json.apply(element);
         write(message(text));
         stream.recordElementsSent(1);
         stream.chargeBytes(text.length);
       } catch (RuntimeException | StackOverflowError encodingFailure) {
-        endEarly(StreamEnd.FAILED, problems.apply(encodingFailure));
+        fail(encodingFailure);
       }
     }
 
@@ -133,16 +96,12 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
       idleTimer.recordWrite(message.length(), ticker.nowNanos());
     }
 
-    private void endEarly(StreamEnd streamEnd, ProblemDetails problem) {
-      if (outcome != null) {
-        return;
-      }
-      outcome = streamEnd;
-      if (streamEnd == StreamEnd.CANCELLED) {
+    @Override
+    void onFailed(ProblemDetails problem) {
+      if (outcome == StreamEnd.CANCELLED) {
         completeStage();
         return;
       }
-      cancel(in);
       failureMessage = message(NdjsonEncoder.problem(problem, requestId));
       if (isAvailable(out)) {
         sendFailure();
@@ -155,45 +114,27 @@ final class WebSocketReplyWriter extends GraphStage<FlowShape<Object, String>> {
         failureMessage = null;
         write(message);
       } else {
-        scheduleOnce(Timer.LINGER_ELAPSED, LINGER);
+        abortAfter(LINGER);
       }
     }
 
-    private final class Handler extends AbstractInOutHandler {
-
-      @Override
-      public void onPush() {
-        encode(grab(in));
+    @Override
+    void onDemand() {
+      if (outcome != null) {
+        sendFailure();
+      } else {
+        pull(in);
       }
+    }
 
-      @Override
-      public void onPull() {
-        if (outcome != null) {
-          sendFailure();
-        } else {
-          pull(in);
-        }
-      }
+    @Override
+    void onCompleted() {
+      completeStage();
+    }
 
-      @Override
-      public void onUpstreamFinish() {
-        if (outcome == null) {
-          outcome = StreamEnd.COMPLETED;
-          completeStage();
-        }
-      }
-
-      @Override
-      public void onUpstreamFailure(Throwable failure) {
-        OpenStream.Abort abort = stream.abortReason();
-        if (abort == null) {
-          endEarly(StreamEnd.FAILED, problems.apply(failure));
-        } else {
-          // The upstream failure is a consequence of the abort, so the reason for the abort is
-          // reported instead.
-          endEarly(abort.end(), abort.problem());
-        }
-      }
+    @Override
+    Throwable abortCause() {
+      return new WebSocketCloseException(stream.closeCode());
     }
   }
 

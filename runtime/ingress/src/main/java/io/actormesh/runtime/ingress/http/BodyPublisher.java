@@ -1,20 +1,17 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.stream.BufferedPublisher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
 
 /**
  * Publishes the body chunks or WebSocket messages that a client sends. Supports one subscriber, and
  * drops elements that arrive after the subscriber has canceled. {@link #publish}, {@link #complete}
  * and {@link #fail} must be called on the connection's event loop.
  */
-final class BodyPublisher<T> implements Publisher<T>, Subscription {
+final class BodyPublisher<T> extends BufferedPublisher<T> {
 
   /** The source of the elements, which uses these callbacks to apply backpressure to the client. */
   interface Input {
@@ -33,12 +30,7 @@ final class BodyPublisher<T> implements Publisher<T>, Subscription {
   private final ToIntFunction<T> size;
   private final Input input;
   private final Deque<T> buffer = new ArrayDeque<>(4);
-  private @Nullable Subscriber<? super T> subscriber;
-  private @Nullable Throwable failure;
-  private long demand;
   private boolean demandSignaled;
-  private boolean complete;
-  private boolean terminated;
 
   /**
    * Creates a publisher.
@@ -55,7 +47,7 @@ final class BodyPublisher<T> implements Publisher<T>, Subscription {
   void publish(T element) {
     int bytes = size.applyAsInt(element);
     input.onBuffered(bytes);
-    if (terminated) {
+    if (isTerminated()) {
       input.onConsumed(bytes);
     } else {
       buffer.add(element);
@@ -64,71 +56,40 @@ final class BodyPublisher<T> implements Publisher<T>, Subscription {
   }
 
   void complete() {
-    complete = true;
-    deliver();
+    end(null);
   }
 
   void fail(Throwable cause) {
-    if (!complete) {
-      failure = cause;
-      complete();
+    end(cause);
+  }
+
+  @Override
+  protected void onLoop(Runnable task) {
+    LoopTasks.run(loop, task);
+  }
+
+  @Override
+  protected boolean isEmpty() {
+    return buffer.isEmpty();
+  }
+
+  @Override
+  protected T take() {
+    T element = buffer.remove();
+    input.onConsumed(size.applyAsInt(element));
+    return element;
+  }
+
+  @Override
+  protected void onRequest() {
+    if (!demandSignaled) {
+      demandSignaled = true;
+      input.onFirstDemand();
     }
   }
 
   @Override
-  public void subscribe(Subscriber<? super T> newSubscriber) {
-    LoopTasks.run(
-        loop,
-        () -> {
-          subscriber = newSubscriber;
-          newSubscriber.onSubscribe(this);
-          deliver();
-        });
-  }
-
-  @Override
-  public void request(long count) {
-    LoopTasks.run(
-        loop,
-        () -> {
-          demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
-          if (!demandSignaled) {
-            demandSignaled = true;
-            input.onFirstDemand();
-          }
-          deliver();
-        });
-  }
-
-  @Override
-  public void cancel() {
-    LoopTasks.run(loop, this::terminate);
-  }
-
-  private void deliver() {
-    Subscriber<? super T> reader = subscriber;
-    if (reader == null || terminated) {
-      return;
-    }
-    while (demand > 0 && !buffer.isEmpty()) {
-      T element = buffer.remove();
-      demand--;
-      input.onConsumed(size.applyAsInt(element));
-      reader.onNext(element);
-    }
-    if (buffer.isEmpty() && complete) {
-      terminate();
-      if (failure == null) {
-        reader.onComplete();
-      } else {
-        reader.onError(failure);
-      }
-    }
-  }
-
-  private void terminate() {
-    terminated = true;
-    subscriber = null;
+  protected void onCancel() {
     while (!buffer.isEmpty()) {
       input.onConsumed(size.applyAsInt(buffer.remove()));
     }

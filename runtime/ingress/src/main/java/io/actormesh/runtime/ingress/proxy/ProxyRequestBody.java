@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.external.http.StreamedBody;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
@@ -99,7 +100,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
   void close() {
     closed = true;
     replayable = false;
-    reader = null;
+    replaceReader(null);
     chunks.clear();
     if (source != null && !ended) {
       source.cancel();
@@ -121,14 +122,17 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     Loops.run(
         loop,
         () -> {
-          Reader next = new Reader(subscriber);
+          Reader next = new Reader();
           if (replayable) {
-            reader = next;
-            subscriber.onSubscribe(next);
-          } else {
-            subscriber.onSubscribe(next);
-            subscriber.onError(new IllegalStateException("The request body cannot be sent again"));
+            replaceReader(next);
           }
+          if (!replayable || ended) {
+            next.end(
+                replayable
+                    ? null
+                    : new IllegalStateException("The request body cannot be sent again"));
+          }
+          next.subscribe(subscriber);
         });
   }
 
@@ -165,13 +169,21 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
     trailers = trailerSource.get();
     listener.onRequestEnd();
     if (reader != null) {
-      reader.deliver();
+      reader.end(null);
     }
   }
 
   @Override
   public void onError(Throwable cause) {
     listener.onRequestFailure(cause);
+  }
+
+  /** Detaches the current attempt, which must not mistake its empty buffer for the body's end. */
+  private void replaceReader(@Nullable Reader next) {
+    if (reader != null) {
+      reader.cancel();
+    }
+    reader = next;
   }
 
   private void requestChunk() {
@@ -182,54 +194,43 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
   }
 
   /** The subscription of one attempt. */
-  private final class Reader implements Subscription {
-
-    private final Subscriber<? super ByteString> subscriber;
+  private final class Reader extends BufferedPublisher<ByteString> {
     private int position;
-    private long demand;
-    private boolean delivering;
 
-    Reader(Subscriber<? super ByteString> subscriber) {
-      this.subscriber = subscriber;
+    @Override
+    protected void onLoop(Runnable task) {
+      Loops.run(loop, task);
     }
 
     @Override
-    public void request(long count) {
-      Loops.run(
-          loop,
-          () -> {
-            demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
-            deliver();
-          });
+    protected boolean isEmpty() {
+      return !equals(reader) || position == chunks.size();
     }
 
     @Override
-    public void cancel() {
-      Loops.run(loop, () -> reader = equals(reader) ? null : reader);
+    protected ByteString take() {
+      ByteString chunk = chunks.get(position++);
+      if (!replayable || isFull()) {
+        stopReplay();
+      }
+      return chunk;
     }
 
-    void deliver() {
-      if (delivering) {
-        return;
+    @Override
+    protected void onStarved() {
+      if (equals(reader)) {
+        requestChunk();
       }
-      delivering = true;
-      while (equals(reader) && demand > 0 && position < chunks.size()) {
-        ByteString chunk = chunks.get(position++);
-        demand--;
-        if (!replayable || isFull()) {
-          stopReplay();
-        }
-        subscriber.onNext(chunk);
-      }
-      delivering = false;
-      if (equals(reader) && position == chunks.size()) {
-        if (ended) {
-          reader = null;
-          subscriber.onComplete();
-        } else if (demand > 0) {
-          requestChunk();
-        }
-      }
+    }
+
+    @Override
+    protected void onCancel() {
+      reader = equals(reader) ? null : reader;
+    }
+
+    @Override
+    protected void onDrained() {
+      onCancel();
     }
 
     void dropDelivered() {

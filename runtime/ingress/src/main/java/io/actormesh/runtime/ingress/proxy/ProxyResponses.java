@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.http.PublishedBody;
 import io.actormesh.runtime.ingress.http.ResponseTrailers;
 import io.actormesh.runtime.ingress.http.Tunnel;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscription;
 
 /** Converts the responses of an external service to the ingress's model. Immutable. */
 final class ProxyResponses {
@@ -154,24 +154,32 @@ final class ProxyResponses {
   }
 
   private static Publisher<ByteString> single(ByteString body) {
-    return subscriber ->
-        subscriber.onSubscribe(
-            new Subscription() {
-              private boolean done;
+    BufferedPublisher<ByteString> chunk =
+        new BufferedPublisher<>() {
+          private boolean taken;
 
-              @Override
-              public void request(long count) {
-                if (!done) {
-                  done = true;
-                  subscriber.onNext(body);
-                  subscriber.onComplete();
-                }
-              }
+          @Override
+          protected void onLoop(Runnable task) {
+            task.run();
+          }
 
-              @Override
-              public void cancel() {
-                done = true;
-              }
-            });
+          @Override
+          protected boolean isEmpty() {
+            return taken;
+          }
+
+          @Override
+          protected ByteString take() {
+            taken = true;
+            return body;
+          }
+
+          @Override
+          protected void onCancel() {
+            taken = true;
+          }
+        };
+    chunk.end(null);
+    return chunk;
   }
 }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.external.http.ResponseStream;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
@@ -106,7 +107,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void request(long count) {
-    demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
+    demand = BufferedPublisher.addDemand(demand, count);
     if (subscription != null) {
       subscription.request(count);
     }

@@ -1,0 +1,158 @@
+package io.actormesh.runtime.ingress.contract;
+
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.http.TruncatedResponseException;
+import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import io.actormesh.runtime.ingress.request.OpenStream;
+import io.actormesh.runtime.telemetry.StreamEnd;
+import java.time.Duration;
+import java.util.function.Function;
+import org.apache.pekko.stream.FlowShape;
+import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.Outlet;
+import org.apache.pekko.stream.stage.AbstractInOutHandler;
+import org.apache.pekko.stream.stage.AsyncCallback;
+import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lifecycle of a stage that writes a reply stream to a client. It claims the open stream,
+ * detects a client that stops reading, and reports how the stream has ended.
+ *
+ * @param <T> the type of the encoded output
+ */
+abstract class ReplyStageLogic<T> extends TimerGraphStageLogic {
+
+  private enum Timer {
+    IDLE_CHECK,
+    LINGER_ELAPSED
+  }
+
+  final StreamIdleTimer idleTimer;
+
+  /** How the stream has ended, or null while it is open. */
+  @Nullable StreamEnd outcome;
+
+  private final Inlet<Object> in;
+  private final Outlet<T> out;
+  private final OpenStream stream;
+  private final Function<Throwable, ProblemDetails> problems;
+  private final Ticker ticker;
+
+  ReplyStageLogic(
+      FlowShape<Object, T> shape,
+      OpenStream stream,
+      Function<Throwable, ProblemDetails> problems,
+      StreamIdleTimer idleTimer,
+      Ticker ticker) {
+    super(shape);
+    this.in = shape.in();
+    this.out = shape.out();
+    this.stream = stream;
+    this.problems = problems;
+    this.idleTimer = idleTimer;
+    this.ticker = ticker;
+    setHandlers(in, out, new Handler());
+  }
+
+  abstract void onElement(Object element);
+
+  abstract void onDemand();
+
+  /** Ends the output of a stream that has completed. */
+  abstract void onCompleted();
+
+  /** Writes the problem with which a stream has ended. */
+  abstract void onFailed(ProblemDetails problem);
+
+  /** Returns the exception that closes the output after {@link #abortAfter}. */
+  abstract Throwable abortCause();
+
+  void onStarted() {}
+
+  /** Called if the stream is open, and the client has read everything for one heartbeat. */
+  void onIdle() {}
+
+  /** Aborts the output after a delay, in which the client can read the problem. */
+  final void abortAfter(Duration linger) {
+    scheduleOnce(Timer.LINGER_ELAPSED, linger);
+  }
+
+  final void fail(Throwable failure) {
+    endEarly(StreamEnd.FAILED, problems.apply(failure));
+  }
+
+  private void endEarly(StreamEnd end, ProblemDetails problem) {
+    if (outcome == null) {
+      outcome = end;
+      cancel(in);
+      onFailed(problem);
+    }
+  }
+
+  @Override
+  public final void preStart() {
+    if (!stream.claim()) {
+      failStage(new TruncatedResponseException());
+      return;
+    }
+    AsyncCallback<OpenStream.Abort> onAbort =
+        createAsyncCallback(reason -> endEarly(reason.end(), reason.problem()));
+    stream.setAbortHandler(onAbort::invoke);
+    onStarted();
+    idleTimer.recordWrite(0, ticker.nowNanos());
+    scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+  }
+
+  @Override
+  public void postStop() {
+    stream.end(outcome == null ? StreamEnd.CANCELLED : outcome);
+  }
+
+  @Override
+  public final void onTimer(Object key) {
+    long now = ticker.nowNanos();
+    if (key == Timer.LINGER_ELAPSED) {
+      failStage(abortCause());
+    } else if (!isAvailable(out) && idleTimer.isStalled(now)) {
+      outcome = StreamEnd.STALLED;
+      failStage(new TruncatedResponseException());
+    } else {
+      if (isAvailable(out) && outcome == null && idleTimer.isHeartbeatDue(now)) {
+        onIdle();
+      }
+      scheduleOnce(Timer.IDLE_CHECK, idleTimer.nextCheckDelay(ticker.nowNanos()));
+    }
+  }
+
+  private final class Handler extends AbstractInOutHandler {
+    @Override
+    public void onPush() {
+      onElement(grab(in));
+    }
+
+    @Override
+    public void onPull() {
+      onDemand();
+    }
+
+    @Override
+    public void onUpstreamFinish() {
+      if (outcome == null) {
+        outcome = StreamEnd.COMPLETED;
+        onCompleted();
+      }
+    }
+
+    @Override
+    public void onUpstreamFailure(Throwable failure) {
+      OpenStream.Abort abort = stream.abortReason();
+      if (abort == null) {
+        fail(failure);
+      } else {
+        // The failure is a consequence of the abort, so the reason for the abort is reported.
+        endEarly(abort.end(), abort.problem());
+      }
+    }
+  }
+}
