@@ -32,7 +32,7 @@ class ArchitectureTest {
   static final ArchRule NO_GRPC_JAVA_OR_NODE_ASSEMBLY =
       noClasses()
           .that()
-          .haveNameNotMatching(".*(GrpcChannel|Stub|Transport|GrpcJavaStatuses).*")
+          .haveNameNotMatching(".*(GrpcChannel|Stub|Transport|GrpcJava).*")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.grpc..", "com.google.common..", "io.actormesh.runtime.node..")

@@ -45,10 +45,6 @@ public final class GrpcInterop {
           "timeout_on_sleeping_server",
           "very_large_request");
 
-  /** The cases that require the server to detect compression, which grpc-java's server cannot. */
-  public static final List<String> PROBING_CASES =
-      List.of("client_compressed_unary", "client_compressed_streaming");
-
   private static final String PACKAGE = "io.grpc.testing.integration.";
   private static final String RESULT_PREFIX = "interop-result ";
   private static final Path JARS = InstalledServers.cache().resolve("grpc-interop");

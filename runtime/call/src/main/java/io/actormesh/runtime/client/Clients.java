@@ -163,6 +163,11 @@ public final class Clients implements AutoCloseable {
     return priority(policy, operation, options, environment);
   }
 
+  /** Returns the deadline of a call whose caller sets none. */
+  public Duration deadline(String service, String operation) {
+    return environment.routing().policies().of(service).current().operation(operation).deadline();
+  }
+
   static Priority priority(
       ServicePolicy policy, String operation, CallOptions options, ClientEnvironment environment) {
     Priority rulePriority =

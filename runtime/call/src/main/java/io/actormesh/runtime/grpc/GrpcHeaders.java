@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The names and value formats of gRPC's headers and trailers. */
@@ -46,6 +47,14 @@ public final class GrpcHeaders {
   private static final long MAX_TIMEOUT_NANOS = Long.MAX_VALUE / 4;
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+  /** The trailer with a serialized {@code google.rpc.Status}. */
+  public static final String STATUS_DETAILS = "grpc-status-details-bin";
+
+  private static final Pattern METADATA_NAME =
+      Pattern.compile(
+          STATUS_DETAILS
+              + "|(?!grpc-|mesh-|(content-(type|length)|te|host|connection|keep-alive|proxy-connection|transfer-encoding|upgrade|trailer)$)[0-9a-z_.-]+");
 
   private GrpcHeaders() {}
 
@@ -120,5 +129,14 @@ public final class GrpcHeaders {
       i += escape ? 3 : 1;
     }
     return bytes.toString(UTF_8);
+  }
+
+  /**
+   * Returns whether a header or a trailer is metadata of an application, instead of belonging to
+   * gRPC, HTTP/2 or the mesh.
+   */
+  public static boolean isMetadata(String lowercaseName, String value) {
+    return METADATA_NAME.matcher(lowercaseName).matches()
+        && value.chars().allMatch(c -> c >= ' ' && c <= '~');
   }
 }

@@ -20,7 +20,10 @@ final class StreamFaultMapping {
   static StreamFailure ofProducer(Throwable cause) {
     StatusError chosen = StatusError.of(StageFailures.unwrap(cause));
     if (chosen != null) {
-      return new StreamFailure(StreamFault.FAILED, truncate(StatusError.textOf(chosen)));
+      return new StreamFailure(
+          StreamFault.FAILED,
+          StatusError.textOf(
+              new StatusError(chosen.status(), truncate(chosen.description()), chosen.trailers())));
     }
     return cause instanceof StreamFailure failure
         ? failure

@@ -1,6 +1,8 @@
 package io.actormesh.grpc.client;
 
+import io.actormesh.grpc.metadata.GrpcMetadata;
 import io.actormesh.grpc.schema.MethodSchema;
+import io.actormesh.grpc.schema.ResponseMetadata;
 import io.actormesh.grpc.schema.ServiceSchema;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
@@ -9,19 +11,23 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcHeaders;
+import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the calls of a stub into calls to a service of the mesh. */
 final class ActorTransport<C> implements StubTransport {
@@ -56,35 +62,77 @@ final class ActorTransport<C> implements StubTransport {
     }
     Operation<C> operation = method.operation();
     C message =
-        method.decodeRequest(request.message().toArrayUnsafe(), 0, request.message().size());
+        method.decodeRequest(
+            request.message().toArrayUnsafe(),
+            0,
+            request.message().size(),
+            Map.of(),
+            () ->
+                GrpcMetadata.ofFields(
+                    request.metadata().entrySet().stream()
+                        .flatMap(
+                            entry ->
+                                entry.getValue().stream()
+                                    .map(value -> Map.entry(entry.getKey(), value)))));
     if (stream != null) {
       message =
           operation.withArgument(
               message, stream.map(bytes -> method.decodeElement(bytes, 0, bytes.length)));
     }
     CompletableFuture<Object> reply = call(operation, message, request);
-    request.trailers().accept(() -> trailers(reply));
+    ResponseMetadata metadata = new ResponseMetadata();
+    AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
+    request.trailers().accept(() -> trailers(reply, failed.get(), metadata));
+    AtomicBoolean headersPending = new AtomicBoolean(method.repliesWithMetadata());
     AtomicBoolean claimed = new AtomicBoolean();
     return Source.completionStage(reply)
         .flatMapConcat(
             value -> {
-              request.responseHeaders().accept(EmptyHttpHeaders.INSTANCE);
+              if (!method.repliesWithMetadata()) {
+                request.responseHeaders().accept(EmptyHttpHeaders.INSTANCE);
+              }
               return claim(value, claimed);
             })
-        .map(value -> method.encodeReply(value, 0))
+        .map(
+            value -> {
+              metadata.add(value);
+              if (headersPending.getAndSet(false)) {
+                request.responseHeaders().accept(toHeaders(metadata.headers()));
+              }
+              return method.encodeReply(value, 0);
+            })
+        .mapError(
+            Throwable.class,
+            failure -> {
+              failed.set(failure);
+              return failure;
+            })
         .watchTermination(
             (ignored, done) -> done.whenComplete((result, failure) -> abort(reply, claimed)));
   }
 
   /** Returns the trailers that the ingress would send for the outcome of a call. */
-  private static HttpHeaders trailers(CompletableFuture<Object> reply) {
-    Throwable thrown = reply.handle((value, failure) -> failure).getNow(null);
-    if (thrown == null || !(StageFailures.unwrap(thrown) instanceof MeshFailure failure)) {
-      return EmptyHttpHeaders.INSTANCE;
+  private static HttpHeaders trailers(
+      CompletableFuture<Object> reply, @Nullable Throwable ofStream, ResponseMetadata metadata) {
+    Throwable thrown =
+        ofStream == null ? reply.handle((value, failure) -> failure).getNow(null) : ofStream;
+    if (thrown == null) {
+      return toHeaders(metadata.trailers());
     }
-    return new DefaultHttpHeaders()
-        .add(GrpcHeaders.MESH_CODE, failure.code().code())
-        .add(GrpcHeaders.MESH_STARTED, failure.started().name().toLowerCase(Locale.ROOT));
+    Throwable cause = StageFailures.unwrap(thrown);
+    StatusError chosen = StatusError.of(cause);
+    HttpHeaders trailers = toHeaders(chosen == null ? List.of() : chosen.trailers());
+    return cause instanceof MeshFailure failure
+        ? trailers
+            .add(GrpcHeaders.MESH_CODE, failure.code().code())
+            .add(GrpcHeaders.MESH_STARTED, failure.started().name().toLowerCase(Locale.ROOT))
+        : trailers;
+  }
+
+  private static HttpHeaders toHeaders(List<Map.Entry<String, String>> fields) {
+    HttpHeaders headers = new DefaultHttpHeaders();
+    fields.forEach(field -> headers.add(field.getKey(), field.getValue().strip()));
+    return headers;
   }
 
   @SuppressWarnings("unchecked") // A streamed reply always materializes NotUsed.

@@ -2,6 +2,8 @@ package io.actormesh.grpc.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.grpc.metadata.GrpcMetadata;
+import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
 import java.util.List;
@@ -24,24 +26,40 @@ public final class GrpcException extends RuntimeException {
   static {
     StatusError.register(
         GrpcException.class,
-        error -> new StatusError(GrpcStatus.valueOf(error.code.name()), error.description));
+        error ->
+            new StatusError(
+                GrpcStatus.valueOf(error.code.name()),
+                error.description,
+                error.forwardedTrailers()));
   }
 
   private final GrpcCode code;
   private final String description;
   private final TreeMap<String, String> trailers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+  private final TreeMap<String, List<String>> chosenTrailers;
+
   GrpcException(
       String call,
       GrpcCode code,
       String description,
       Iterable<Map.Entry<String, String>> trailers) {
+    this(call, code, description, trailers, GrpcMetadata.empty());
+  }
+
+  private GrpcException(
+      String call,
+      GrpcCode code,
+      String description,
+      Iterable<Map.Entry<String, String>> trailers,
+      GrpcMetadata chosenTrailers) {
     super(
         call + " failed with " + code + (description.isEmpty() ? "" : ": " + description),
         null,
         false,
         false);
     this.code = code;
+    this.chosenTrailers = new TreeMap<>(chosenTrailers.entries());
     this.description = description;
     trailers.forEach(trailer -> this.trailers.putIfAbsent(trailer.getKey(), trailer.getValue()));
   }
@@ -56,6 +74,32 @@ public final class GrpcException extends RuntimeException {
         requireNonNull(code, "code"),
         requireNonNull(description, "description"),
         List.of());
+  }
+
+  /**
+   * Creates an error that also has trailers. For error details, add a serialized {@code
+   * google.rpc.Status} as {@code grpc-status-details-bin}.
+   */
+  public static GrpcException of(GrpcCode code, String description, GrpcMetadata trailers) {
+    return new GrpcException(
+        "The call",
+        requireNonNull(code, "code"),
+        requireNonNull(description, "description"),
+        trailers.fields(),
+        trailers);
+  }
+
+  /**
+   * Returns the service's own trailers. Of another service's, only the details belong to the
+   * status.
+   */
+  private List<Map.Entry<String, String>> forwardedTrailers() {
+    return !chosenTrailers.isEmpty()
+        ? new GrpcMetadata(chosenTrailers).fields()
+        : trailer(GrpcHeaders.STATUS_DETAILS)
+            .map(details -> Map.entry(GrpcHeaders.STATUS_DETAILS, details))
+            .stream()
+            .toList();
   }
 
   /** Returns the status code. */

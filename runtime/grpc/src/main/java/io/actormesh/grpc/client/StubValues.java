@@ -1,7 +1,6 @@
 package io.actormesh.grpc.client;
 
-import static java.util.Objects.requireNonNull;
-
+import io.actormesh.grpc.schema.GrpcJavaMetadata;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
@@ -23,16 +22,9 @@ final class StubValues {
   /** Returns the application's entries. The transport sets those that gRPC reserves. */
   static Map<String, List<String>> entries(Metadata metadata) {
     Map<String, List<String>> entries = new TreeMap<>();
-    for (String name : metadata.keys()) {
-      List<String> values = new ArrayList<>();
-      if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-        requireNonNull(metadata.getAll(binary(name)))
-            .forEach(bytes -> values.add(Base64.getEncoder().encodeToString(bytes)));
-      } else {
-        requireNonNull(metadata.getAll(text(name))).forEach(values::add);
-      }
-      if (!name.startsWith("grpc-")) {
-        entries.put(name, values);
+    for (Map.Entry<String, String> field : GrpcJavaMetadata.fields(metadata)) {
+      if (!field.getKey().startsWith("grpc-")) {
+        entries.computeIfAbsent(field.getKey(), name -> new ArrayList<>()).add(field.getValue());
       }
     }
     return entries;

@@ -6,8 +6,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.actormesh.grpc.metadata.GrpcMetadata;
+import io.actormesh.grpc.metadata.GrpcReply;
 import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
@@ -15,6 +18,7 @@ import io.actormesh.runtime.ingress.route.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +79,30 @@ final class BoundMethod<C> implements MethodSchema<C> {
             .reply()
             .or(operation::replyElement)
             .filter(shape -> !(shape instanceof Shape.Nothing))
-            .map(shape -> prototype(shape, output).isPresent())
+            .map(shape -> prototype(unwrapped(shape), output).isPresent())
             .orElse(output.getFields().isEmpty());
     require(
         matches && operation.streamsReply() == method.isServerStreaming(),
         "a reply of type " + describe(output, method.isServerStreaming()));
+  }
+
+  private static Shape unwrapped(Shape reply) {
+    return reply.rawType() == GrpcReply.class && reply instanceof CompositeShape wrapper
+        ? wrapper.components().get(0).shape()
+        : reply;
+  }
+
+  private boolean isMetadata(int index) {
+    return components.get(index).shape().rawType() == GrpcMetadata.class;
+  }
+
+  @Override
+  public boolean repliesWithMetadata() {
+    return operation
+        .reply()
+        .or(operation::replyElement)
+        .filter(shape -> shape.rawType() == GrpcReply.class)
+        .isPresent();
   }
 
   private void checkOtherComponents(List<Route<C>> routes) {
@@ -87,6 +110,7 @@ final class BoundMethod<C> implements MethodSchema<C> {
       String name = components.get(i).name();
       require(
           i == position
+              || isMetadata(i)
               || !components.get(i).required()
               || routes.stream()
                   .anyMatch(
@@ -149,9 +173,23 @@ final class BoundMethod<C> implements MethodSchema<C> {
 
   @Override
   public C decodeRequest(byte[] bytes, int offset, int length, Map<String, List<String>> metadata) {
+    return decodeRequest(bytes, offset, length, metadata, GrpcMetadata::empty);
+  }
+
+  @Override
+  public C decodeRequest(
+      byte[] bytes,
+      int offset,
+      int length,
+      Map<String, List<String>> bound,
+      Supplier<GrpcMetadata> all) {
     @Nullable Object[] values = new Object[components.size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = i == position ? decodeElement(bytes, offset, length) : fromMetadata(i, metadata);
+      if (i == position) {
+        values[i] = decodeElement(bytes, offset, length);
+      } else {
+        values[i] = isMetadata(i) ? all.get() : fromMetadata(i, bound);
+      }
     }
     try {
       return operation.create(values, null);
@@ -191,7 +229,8 @@ final class BoundMethod<C> implements MethodSchema<C> {
 
   @Override
   public byte[] encodeReply(@Nullable Object reply, int headroom) {
-    if (!(reply instanceof Message message)) {
+    Object content = reply instanceof GrpcReply<?> wrapped ? wrapped.message() : reply;
+    if (!(content instanceof Message message)) {
       return new byte[headroom];
     }
     byte[] bytes = new byte[headroom + message.getSerializedSize()];

@@ -1,9 +1,12 @@
 package io.actormesh.grpc.schema;
 
+import io.actormesh.grpc.metadata.GrpcMetadata;
+import io.actormesh.grpc.metadata.GrpcReply;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.contract.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,25 @@ public interface MethodSchema<C> {
    * @param metadata the values of the components that the call's metadata sets, by component name
    */
   C decodeRequest(byte[] bytes, int offset, int length, Map<String, List<String>> metadata);
+
+  /**
+   * Decodes a request whose message may have a component for all of the call's metadata.
+   *
+   * @param bound the values of the components that single entries set, by component name
+   */
+  default C decodeRequest(
+      byte[] bytes,
+      int offset,
+      int length,
+      Map<String, List<String>> bound,
+      Supplier<GrpcMetadata> all) {
+    return decodeRequest(bytes, offset, length, bound);
+  }
+
+  /** Returns whether the reply or its elements are {@link GrpcReply} instances. */
+  default boolean repliesWithMetadata() {
+    return false;
+  }
 
   /** Decodes a request that has no bound metadata. */
   default C decodeRequest(byte[] bytes, int offset, int length) {

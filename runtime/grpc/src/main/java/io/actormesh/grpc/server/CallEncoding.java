@@ -29,7 +29,7 @@ final class CallEncoding {
 
   private final boolean gzipRequests;
   private final int maxReplyBytes;
-  private boolean gzipReplies;
+  private final boolean gzipReplies;
 
   /** Reads the request's headers, and throws if the request is not supported. */
   CallEncoding(AttachedRequest request, IngressSettings settings) {
@@ -71,11 +71,6 @@ final class CallEncoding {
 
   boolean acceptsCompressedRequests() {
     return gzipRequests;
-  }
-
-  /** Declares gzip as the response's encoding. Must be called before the response starts. */
-  void enableCompressedReplies() {
-    gzipReplies = true;
   }
 
   /** Returns a response with gRPC's headers and no body. */

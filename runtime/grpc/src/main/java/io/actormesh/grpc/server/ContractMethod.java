@@ -66,6 +66,9 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
       return;
     }
     StreamedRequest request = new StreamedRequest(call);
+    if (!operation.streamsReply()) {
+      request.requireProgress(call.request.maxReplyTime());
+    }
     Consumer<GrpcMessage> onHead =
         head ->
             invoke(
@@ -127,10 +130,13 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
           reply,
           source ->
               StreamedReply.send(
-                  call, elements(source), element -> call.encoding.frame(encode(element))),
+                  call,
+                  elements(source),
+                  element -> call.encoding.frame(encode(call, element)),
+                  method.repliesWithMetadata()),
           source -> elements(source).runWith(Sink.cancelled(), call.context.system()));
     } else {
-      call.await(reply, value -> respond(call, encode(value)), value -> {});
+      call.await(reply, value -> respond(call, encode(call, value)), value -> {});
     }
   }
 
@@ -158,7 +164,8 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
               message.bytes(),
               message.offset(),
               message.length(),
-              routes.readMetadata(call.request));
+              routes.readMetadata(call.request),
+              call::requestMetadata);
       if (key != null) {
         method.checkKey(request, key);
       }
@@ -178,8 +185,9 @@ final class ContractMethod<C> implements Consumer<GrpcCall> {
     }
   }
 
-  private byte[] encode(Object reply) {
+  private byte[] encode(GrpcCall call, Object reply) {
     try {
+      call.metadata.add(reply);
       return method.encodeReply(reply, GrpcMessage.PREFIX_LENGTH);
     } catch (CodecException invalid) {
       throw Problems.of(FailureCode.REPLY_NOT_SERIALIZABLE, String.valueOf(invalid.getMessage()));

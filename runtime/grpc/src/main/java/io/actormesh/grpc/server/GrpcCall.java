@@ -1,5 +1,8 @@
 package io.actormesh.grpc.server;
 
+import io.actormesh.grpc.metadata.GrpcMetadata;
+import io.actormesh.grpc.schema.ResponseMetadata;
+import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.ingress.http.PublishedBody;
@@ -12,16 +15,19 @@ import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +43,11 @@ final class GrpcCall extends CallScope {
   final IngressContext context;
   final AttachedRequest request;
   final CallEncoding encoding;
+  final ResponseMetadata metadata = new ResponseMetadata();
 
   private final boolean idempotent;
   private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-  private List<HttpHeader> okTrailers = OK;
+
   private @Nullable OpenStream stream;
   private @Nullable OutboundMessages replies;
   private @Nullable CompletableFuture<?> pending;
@@ -120,10 +127,31 @@ final class GrpcCall extends CallScope {
                     }));
   }
 
-  /** Adds a trailer to a successful response. */
-  void addTrailer(HttpHeader trailer) {
-    okTrailers = new ArrayList<>(okTrailers);
-    okTrailers.add(trailer);
+  /** Returns the client's metadata, without the API key that is meant for the ingress. */
+  GrpcMetadata requestMetadata() {
+    IngressSecurity.ApiKeys keys = settings().security().auth().apiKeys();
+    return GrpcMetadata.ofFields(
+        StreamSupport.stream(request.http().getHeaders().spliterator(), false)
+            .filter(header -> !(keys.configured() && header.name().equalsIgnoreCase(keys.header())))
+            .map(header -> Map.entry(header.lowercaseName(), header.value())));
+  }
+
+  private HttpResponse head() {
+    return metadata.headers().isEmpty()
+        ? encoding.response()
+        : encoding.response().addHeaders(toHeaders(metadata.headers()));
+  }
+
+  private List<HttpHeader> okTrailers() {
+    return metadata.trailers().isEmpty()
+        ? OK
+        : Stream.concat(OK.stream(), toHeaders(metadata.trailers()).stream()).toList();
+  }
+
+  private static List<HttpHeader> toHeaders(List<Map.Entry<String, String>> fields) {
+    return fields.stream()
+        .<HttpHeader>map(field -> RawHeader.create(field.getKey(), field.getValue()))
+        .toList();
   }
 
   /** Ends the call with one framed message. */
@@ -131,12 +159,11 @@ final class GrpcCall extends CallScope {
     if (close()) {
       request.exchange.recordBytes(frame.length);
       request.recordGrpcStatus(GrpcStatus.OK);
-      List<HttpHeader> trailers = okTrailers;
+      List<HttpHeader> trailers = okTrailers();
       ByteString body = ByteString.fromArrayUnsafe(frame);
       response.complete(
           request.respond(
-              encoding
-                  .response()
+              head()
                   .withEntity(HttpEntities.create(ContentTypes.NO_CONTENT_TYPE, body))
                   .addAttribute(ResponseTrailers.KEY, () -> trailers)));
       endStream(StreamEnd.COMPLETED);
@@ -151,8 +178,7 @@ final class GrpcCall extends CallScope {
     startDeadline();
     response.complete(
         request.respond(
-            encoding
-                .response()
+            head()
                 .addAttribute(PublishedBody.KEY, new PublishedBody(body, OptionalLong.empty()))
                 .addAttribute(ResponseTrailers.KEY, body)));
     return body;
@@ -161,7 +187,7 @@ final class GrpcCall extends CallScope {
   /** Ends a streamed response with the status OK. */
   void complete() {
     if (close()) {
-      finish(GrpcStatus.OK, okTrailers);
+      finish(GrpcStatus.OK, okTrailers());
       endStream(StreamEnd.COMPLETED);
     }
   }

@@ -21,17 +21,17 @@ final class StreamedReply implements Subscriber<ByteString> {
 
   private final GrpcCall call;
   private final OpenStream stream;
-  private final OutboundMessages messages;
+  private @Nullable OutboundMessages messages;
   private @Nullable Subscription subscription;
   private boolean requested;
 
   /** The source's failure, which is reported after the elements that preceded it. */
   private volatile @Nullable Throwable failure;
 
-  private StreamedReply(GrpcCall call, OpenStream stream) {
+  private StreamedReply(GrpcCall call, OpenStream stream, boolean deferred) {
     this.call = call;
     this.stream = stream;
-    this.messages = call.startReplies(this::requestChunk);
+    this.messages = deferred ? null : call.startReplies(this::requestChunk);
     call.onEnd(this::cancel);
   }
 
@@ -39,11 +39,15 @@ final class StreamedReply implements Subscriber<ByteString> {
    * Starts the response and runs the source.
    *
    * @param encoder returns an element as a framed message, on the stream's thread
+   * @param deferred whether the response starts only with the first element, which has its headers
    */
   static void send(
-      GrpcCall call, Source<Object, NotUsed> source, Function<Object, byte[]> encoder) {
+      GrpcCall call,
+      Source<Object, NotUsed> source,
+      Function<Object, byte[]> encoder,
+      boolean deferred) {
     OpenStream stream = call.openStream();
-    StreamedReply reply = new StreamedReply(call, stream);
+    StreamedReply reply = new StreamedReply(call, stream, deferred);
     source
         .via(stream.throttle())
         .map(
@@ -67,7 +71,7 @@ final class StreamedReply implements Subscriber<ByteString> {
   }
 
   private void requestChunk() {
-    if (subscription != null && !requested && messages.isReady()) {
+    if (subscription != null && !requested && (messages == null || messages.isReady())) {
       requested = true;
       subscription.request(1);
     }
@@ -98,6 +102,9 @@ final class StreamedReply implements Subscriber<ByteString> {
         () -> {
           requested = false;
           stream.recordBytesSent(chunk.size());
+          if (messages == null) {
+            messages = call.startReplies(this::requestChunk);
+          }
           messages.send(chunk);
         });
   }

@@ -6,6 +6,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.memory.BufferClaim;
 import io.actormesh.runtime.telemetry.StreamEnd;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,8 @@ final class StreamedRequest {
   /** The stream's outstanding request for messages, or null. Accessed on the event loop. */
   private @Nullable CompletableFuture<List<GrpcMessage>> demand;
 
+  private long progressNanos;
+
   /** Opens the call's stream, and releases its concurrency permit. */
   StreamedRequest(GrpcCall call) {
     this.call = call;
@@ -49,6 +52,22 @@ final class StreamedRequest {
           memory.close();
           failDemand();
         });
+  }
+
+  /** Fails the call if the service neither reads a message nor replies for the given time. */
+  void requireProgress(Duration limit) {
+    progressNanos = call.nowNanos();
+    checkProgress(limit);
+  }
+
+  private void checkProgress(Duration limit) {
+    Duration left = limit.minusNanos(call.nowNanos() - progressNanos);
+    if (left.isNegative() || left.isZero()) {
+      throw Problems.of(
+          FailureCode.DEADLINE,
+          "The call made no progress within its deadline of " + limit.toMillis() + " ms.");
+    }
+    var unused = call.schedule(left, () -> checkProgress(limit));
   }
 
   /** Passes the first message, decompressed, to the callback. */
@@ -99,6 +118,7 @@ final class StreamedRequest {
   }
 
   private List<GrpcMessage> batchFrom(@Nullable GrpcMessage first) {
+    progressNanos = call.nowNanos();
     List<GrpcMessage> batch = new ArrayList<>();
     for (GrpcMessage next = first; next != null; ) {
       batch.add(next);

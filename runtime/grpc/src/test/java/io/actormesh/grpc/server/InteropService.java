@@ -1,146 +1,142 @@
 package io.actormesh.grpc.server;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
-import io.actormesh.runtime.grpc.GrpcHeaders;
-import io.actormesh.runtime.grpc.GrpcMessage;
+import io.actormesh.grpc.client.GrpcCode;
+import io.actormesh.grpc.client.GrpcException;
+import io.actormesh.grpc.metadata.GrpcMetadata;
+import io.actormesh.grpc.metadata.GrpcReply;
+import io.actormesh.grpc.proto.ProtoService;
+import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.actormesh.runtime.ingress.request.AttachedRoute;
-import io.actormesh.runtime.ingress.request.IngressContext;
-import io.actormesh.runtime.ingress.request.IngressExtension;
-import io.actormesh.runtime.ingress.request.RouteMatcher;
+import io.grpc.testing.integration.EmptyProtos.Empty;
+import io.grpc.testing.integration.Messages.EchoStatus;
+import io.grpc.testing.integration.Messages.Payload;
+import io.grpc.testing.integration.Messages.SimpleRequest;
+import io.grpc.testing.integration.Messages.SimpleResponse;
+import io.grpc.testing.integration.Messages.StreamingInputCallRequest;
+import io.grpc.testing.integration.Messages.StreamingInputCallResponse;
+import io.grpc.testing.integration.Messages.StreamingOutputCallRequest;
+import io.grpc.testing.integration.Messages.StreamingOutputCallResponse;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
 
-/**
- * The service {@code grpc.testing.TestService}, as raw handlers beneath the contract codec. The
- * numbers in this class are the field numbers of gRPC's {@code messages.proto}.
- */
-public final class InteropService implements IngressExtension {
+/** The service {@code grpc.testing.TestService} as an ordinary actor. */
+final class InteropService {
 
-  /** The setting that enables this service, which every node in this module's tests loads. */
-  static final String ENABLED = "interop-service";
+  sealed interface Command {}
 
-  private static final Map<String, Consumer<GrpcCall>> METHODS =
-      Map.of(
-          "EmptyCall", call -> SingleRequest.read(call, m -> call.respond(new byte[5])),
-          "UnaryCall", call -> SingleRequest.read(call, m -> unary(call, parse(m))),
-          "StreamingInputCall", InteropService::streamingInput,
-          "StreamingOutputCall",
-              call -> SingleRequest.read(call, m -> stream(call, Source.single(parse(m)))),
-          "FullDuplexCall",
-              call -> stream(call, new StreamedRequest(call).elements(InteropService::parse)));
+  record EmptyCall(Empty request, ActorRef<Empty> replyTo) implements Command {}
 
-  @Override
-  public RouteMatcher start(IngressContext context) {
-    Map<String, AttachedRoute> routes = new HashMap<>();
-    if (context.system().settings().config().hasPath(ENABLED)) {
-      Consumer<GrpcCall> echo = InteropService::echoMetadata;
-      METHODS.forEach(
-          (name, handler) -> {
-            String path = "/grpc.testing.TestService/" + name;
-            routes.put(path, GrpcRoute.builtIn(context, path, echo.andThen(handler)));
-          });
-    }
-    return (exchange, path) -> routes.get(path);
-  }
+  record UnaryCall(
+      SimpleRequest request,
+      GrpcMetadata metadata,
+      ActorRef<StatusReply<GrpcReply<SimpleResponse>>> replyTo)
+      implements Command {}
 
-  private static void echoMetadata(GrpcCall call) {
-    var http = call.request.http();
-    http.getHeader("x-grpc-test-echo-initial").ifPresent(call.request.exchange::addResponseHeader);
-    http.getHeader("x-grpc-test-echo-trailing-bin").ifPresent(call::addTrailer);
-  }
+  record StreamingInputCall(
+      Source<StreamingInputCallRequest, NotUsed> requests,
+      ActorRef<StreamingInputCallResponse> replyTo)
+      implements Command {}
 
-  private static void unary(GrpcCall call, UnknownFieldSet request) {
-    failIfRequested(request);
-    checkCompression(request, 8, call.request.http().getHeader(GrpcHeaders.ENCODING).isPresent());
-    call.encoding.enableCompressedReplies();
-    call.respond(payload(number(request, 2), number(message(request, 6), 1) == 1));
-  }
+  record StreamingOutputCall(
+      StreamingOutputCallRequest request,
+      ActorRef<Source<StreamingOutputCallResponse, NotUsed>> replyTo)
+      implements Command {}
 
-  private static void streamingInput(GrpcCall call) {
-    InboundMessages messages = new InboundMessages(call, "test", 1 << 20, bytes -> {});
-    call.onEnd(messages::close);
-    sum(call, messages, 0);
-  }
+  record FullDuplexCall(
+      Source<StreamingOutputCallRequest, NotUsed> requests,
+      GrpcMetadata metadata,
+      ActorRef<Source<GrpcReply<StreamingOutputCallResponse>, NotUsed>> replyTo)
+      implements Command {}
 
-  private static void sum(GrpcCall call, InboundMessages messages, int total) {
-    messages.read(
-        message -> {
-          if (message == null) {
-            call.respond(Protobuf.frame(Protobuf.field(1, total)));
-            return;
-          }
-          UnknownFieldSet request = parse(messages.decompress(message));
-          checkCompression(request, 2, message.compressed());
-          sum(call, messages, total + bytes(message(request, 1), 2).size());
+  static final ServiceContract<Command> CONTRACT =
+      ProtoService.implement(
+          io.grpc.testing.integration.Test.getDescriptor().findServiceByName("TestService"),
+          ServiceContract.of("interop", Command.class));
+
+  private InteropService() {}
+
+  static Behavior<Command> create() {
+    return Behaviors.receive(
+        (context, command) -> {
+          handle(command, context.getSystem());
+          return Behaviors.same();
         });
   }
 
-  private static void stream(GrpcCall call, Source<Object, NotUsed> requests) {
-    call.encoding.enableCompressedReplies();
-    Source<Object, NotUsed> replies =
-        requests
-            .map(request -> failIfRequested((UnknownFieldSet) request))
-            .mapConcat(request -> request.getField(2).getLengthDelimitedList())
-            .map(UnknownFieldSet::parseFrom)
-            .flatMapConcat(
-                parameters ->
-                    Source.<Object>single(
-                            payload(number(parameters, 1), number(message(parameters, 3), 1) == 1))
-                        .initialDelay(Duration.ofNanos(1000L * number(parameters, 2))));
-    StreamedReply.send(call, replies, byte[].class::cast);
-  }
-
-  private static UnknownFieldSet failIfRequested(UnknownFieldSet request) {
-    UnknownFieldSet status = message(request, 7);
-    if (number(status, 1) != 0) {
-      throw new GrpcStatusException(
-          GrpcStatus.parse(Integer.toString(number(status, 1))), bytes(status, 2).toStringUtf8());
+  private static void handle(Command command, ActorSystem<?> system) {
+    if (command instanceof EmptyCall call) {
+      call.replyTo().tell(Empty.getDefaultInstance());
+    } else if (command instanceof UnaryCall call) {
+      var response =
+          SimpleResponse.newBuilder().setPayload(payload(call.request().getResponseSize())).build();
+      call.replyTo()
+          .tell(
+              call.request().hasResponseStatus()
+                  ? StatusReply.error(error(call.request().getResponseStatus()))
+                  : StatusReply.success(echo(response, call.metadata())));
+    } else if (command instanceof StreamingInputCall call) {
+      var unused =
+          call.requests()
+              .runFold(0, (sum, request) -> sum + request.getPayload().getBody().size(), system)
+              .thenAccept(
+                  sum ->
+                      call.replyTo()
+                          .tell(
+                              StreamingInputCallResponse.newBuilder()
+                                  .setAggregatedPayloadSize(sum)
+                                  .build()));
+    } else if (command instanceof StreamingOutputCall call) {
+      call.replyTo().tell(responses(call.request()));
+    } else if (command instanceof FullDuplexCall call) {
+      call.replyTo()
+          .tell(
+              call.requests()
+                  .flatMapConcat(InteropService::responses)
+                  .map(response -> echo(response, call.metadata())));
     }
-    return request;
   }
 
-  private static void checkCompression(UnknownFieldSet request, int field, boolean compressed) {
-    if (request.hasField(field) && (number(message(request, field), 1) == 1) != compressed) {
-      throw new GrpcStatusException(GrpcStatus.INVALID_ARGUMENT, "compressed: " + compressed);
+  private static Source<StreamingOutputCallResponse, NotUsed> responses(
+      StreamingOutputCallRequest request) {
+    if (request.hasResponseStatus()) {
+      return Source.failed(error(request.getResponseStatus()));
     }
+    return Source.from(request.getResponseParametersList())
+        .flatMapConcat(
+            each ->
+                Source.single(
+                        StreamingOutputCallResponse.newBuilder()
+                            .setPayload(payload(each.getSize()))
+                            .build())
+                    .initialDelay(Duration.ofNanos(1000L * each.getIntervalUs())));
   }
 
-  private static byte[] payload(int size, boolean compressed) {
-    byte[] frame =
-        Protobuf.frame(Protobuf.field(1, Protobuf.field(2, ByteString.copyFrom(new byte[size]))));
-    return compressed ? GrpcMessage.frameCompressed(frame) : frame;
+  private static <T> GrpcReply<T> echo(T response, GrpcMetadata request) {
+    return GrpcReply.of(response)
+        .withHeaders(only("x-grpc-test-echo-initial", request))
+        .withTrailers(only("x-grpc-test-echo-trailing-bin", request));
   }
 
-  private static int number(UnknownFieldSet message, int field) {
-    List<Long> values = message.getField(field).getVarintList();
-    return values.isEmpty() ? 0 : values.get(0).intValue();
+  private static GrpcMetadata only(String name, GrpcMetadata all) {
+    return all.get(name)
+        .map(value -> GrpcMetadata.empty().with(name, value))
+        .orElse(GrpcMetadata.empty());
   }
 
-  private static ByteString bytes(UnknownFieldSet message, int field) {
-    return ByteString.copyFrom(message.getField(field).getLengthDelimitedList());
+  private static GrpcException error(EchoStatus status) {
+    return GrpcException.of(
+        GrpcCode.valueOf(GrpcStatus.parse(Integer.toString(status.getCode())).name()),
+        status.getMessage());
   }
 
-  private static UnknownFieldSet message(UnknownFieldSet message, int field) {
-    return parse(bytes(message, field));
-  }
-
-  private static UnknownFieldSet parse(GrpcMessage message) {
-    return parse(ByteString.copyFrom(message.bytes(), message.offset(), message.length()));
-  }
-
-  private static UnknownFieldSet parse(ByteString bytes) {
-    try {
-      return UnknownFieldSet.parseFrom(bytes);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException(e);
-    }
+  private static Payload payload(int size) {
+    return Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size])).build();
   }
 }

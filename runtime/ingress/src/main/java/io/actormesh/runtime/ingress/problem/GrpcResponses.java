@@ -35,6 +35,9 @@ public final class GrpcResponses {
    */
   public static List<HttpHeader> trailers(ProblemDetails problem, boolean idempotent) {
     List<HttpHeader> trailers = trailers(problem.grpcStatus(), problem.detail());
+    problem
+        .trailers()
+        .forEach(each -> trailers.add(RawHeader.create(each.getKey(), each.getValue())));
     trailers.add(RawHeader.create(GrpcHeaders.MESH_CODE, problem.code().code()));
     String started = problem.started().name().toLowerCase(Locale.ROOT);
     trailers.add(RawHeader.create(GrpcHeaders.MESH_STARTED, started));

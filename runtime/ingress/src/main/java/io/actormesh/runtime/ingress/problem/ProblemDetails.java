@@ -11,6 +11,7 @@ import io.actormesh.runtime.grpc.GrpcStatus;
 import io.actormesh.runtime.grpc.StatusError;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param allow the value of the {@code Allow} header
  * @param limit the limit that was reached, if any
  * @param chosenStatus the gRPC status that the service has chosen, if any
+ * @param trailers the trailers of that status
  */
 public record ProblemDetails(
     FailureCode code,
@@ -42,7 +44,8 @@ public record ProblemDetails(
     @Nullable Duration retryAfter,
     @Nullable String allow,
     @Nullable LimitReached limit,
-    @Nullable GrpcStatus chosenStatus) {
+    @Nullable GrpcStatus chosenStatus,
+    List<Map.Entry<String, String>> trailers) {
 
   /** Creates a problem that originates in the ingress rather than in a service call. */
   public static ProblemDetails of(FailureCode code, String detail) {
@@ -56,6 +59,7 @@ public record ProblemDetails(
         new Builder(
             failure.code(), chosen == null ? failure.detail().message() : chosen.description());
     builder.chosenStatus = chosen == null ? null : chosen.status();
+    builder.trailers = chosen == null ? List.of() : chosen.trailers();
     if (builder.chosenStatus == GrpcStatus.UNAVAILABLE
         || builder.chosenStatus == GrpcStatus.DEADLINE_EXCEEDED) {
       builder.status = builder.chosenStatus.httpStatus();
@@ -172,6 +176,7 @@ public record ProblemDetails(
     @Nullable String allow;
     @Nullable LimitReached limit;
     @Nullable GrpcStatus chosenStatus;
+    List<Map.Entry<String, String>> trailers = List.of();
 
     Builder(FailureCode code, String detail) {
       this.code = code;
@@ -193,6 +198,7 @@ public record ProblemDetails(
       allow = problem.allow;
       limit = problem.limit;
       chosenStatus = problem.chosenStatus;
+      trailers = problem.trailers;
     }
 
     ProblemDetails build() {
@@ -209,7 +215,8 @@ public record ProblemDetails(
           retryAfter,
           allow,
           limit,
-          chosenStatus);
+          chosenStatus,
+          trailers);
     }
   }
 }

@@ -18,6 +18,8 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.link.OperationKey;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * race runs them on the event loop of the {@link #client}.
  */
 public final class AttachedRequest {
+
+  private static final Duration MAX_UPLOAD_TIME = Duration.ofDays(1);
 
   public final RequestExchange exchange;
 
@@ -140,7 +144,7 @@ public final class AttachedRequest {
 
   /**
    * Returns the options for calling the route's service. They contain the client's identity,
-   * priority, trace, baggage and session, and its remaining time up to {@code max-deadline}.
+   * priority, trace, baggage and session, and its remaining time up to {@link #maxReplyTime}.
    *
    * @throws io.actormesh.runtime.failure.DeadlineExceeded if the client's deadline has expired
    */
@@ -151,15 +155,39 @@ public final class AttachedRequest {
     }
     Duration left = exchange.remainingTime(timeout, wiring.ticker().nowNanos());
     Duration max = context.settings().requests().maxDeadline();
-    return options(left != null && left.compareTo(max) > 0 ? max : left);
+    return options(
+        left == null || left.compareTo(max) <= 0
+            ? left
+            : Collections.min(List.of(left, maxReplyTime())));
   }
 
-  /** Calls a service on behalf of the client, with the {@link #callOptions}. */
+  /**
+   * Returns how long the service may take to reply. A client's deadline can extend the policy's up
+   * to {@code max-deadline}, but that limit never shortens the policy's.
+   */
+  public Duration maxReplyTime() {
+    Duration policy =
+        route.gateway(context.wiring().gateway()).deadline(route.service(), route.operation());
+    return timeout == null
+        ? policy
+        : Collections.max(List.of(policy, context.settings().requests().maxDeadline()));
+  }
+
+  /**
+   * Calls a service on behalf of the client, with the {@link #callOptions}. An upload has only the
+   * client's deadline, so the route must end it if it makes no progress for {@link #maxReplyTime}.
+   */
   public <C> CompletionStage<Object> call(
       ServiceContract<C> contract, Operation<C> operation, C message) {
-    CallOptions options = callOptions();
+    boolean upload = operation.streamsArgument() && !operation.streamsReply();
+    CallOptions options = upload ? callOptions().withDeadline(uploadDeadline()) : callOptions();
     return exchange.withAuthorities(
         () -> context.wiring().gateway().call(contract, operation, message, options));
+  }
+
+  private Duration uploadDeadline() {
+    Duration left = exchange.remainingTime(timeout, context.wiring().ticker().nowNanos());
+    return left == null || left.compareTo(MAX_UPLOAD_TIME) > 0 ? MAX_UPLOAD_TIME : left;
   }
 
   private CallOptions options(@Nullable Duration deadline) {

@@ -8,6 +8,7 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -100,5 +101,10 @@ public interface CallGateway {
   /** Returns whether the name belongs to an external service. */
   default boolean isExternal(String service) {
     return false;
+  }
+
+  /** Returns the deadline of a call whose client sets none, or zero if it is unknown. */
+  default Duration deadline(String service, String operation) {
+    return Duration.ZERO;
   }
 }

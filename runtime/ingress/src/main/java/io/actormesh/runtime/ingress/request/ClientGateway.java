@@ -8,6 +8,7 @@ import io.actormesh.runtime.client.limit.RemainingQuota;
 import io.actormesh.runtime.codec.MessageValidator;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -69,5 +70,10 @@ record ClientGateway(Clients clients, BooleanSupplier nodeReady) implements Call
   @Override
   public boolean isExternal(String service) {
     return clients.isExternal(service);
+  }
+
+  @Override
+  public Duration deadline(String service, String operation) {
+    return clients.deadline(service, operation);
   }
 }

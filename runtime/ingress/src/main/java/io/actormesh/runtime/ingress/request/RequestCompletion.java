@@ -193,13 +193,15 @@ public final class RequestCompletion {
       exchange.record.onFailure(problem);
     }
     // The ingress encodes replies itself, which runs the application's getters.
-    if (cause instanceof MeshFailure || problem.code() == FailureCode.REPLY_NOT_SERIALIZABLE) {
+    if ((cause instanceof MeshFailure || problem.code() == FailureCode.REPLY_NOT_SERIALIZABLE)
+        && !(exchange.isGrpc() && ServiceErrors.isWrittenForClients(problem))) {
       problem = serviceErrors.redact(problem, exchange.head.requestId());
     }
     if (exchange.cluster != null && problem.chosenStatus() != null) {
       problem =
           problem.withDetail(
-              StatusError.textOf(new StatusError(problem.chosenStatus(), problem.detail())));
+              StatusError.textOf(
+                  new StatusError(problem.chosenStatus(), problem.detail(), problem.trailers())));
     }
     boolean retryable = problem.status() == 503 || problem.status() == 429;
     if (retryable && problem.retryAfter() == null) {

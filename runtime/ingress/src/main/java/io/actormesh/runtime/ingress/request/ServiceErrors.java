@@ -29,6 +29,9 @@ final class ServiceErrors {
   /** The start of the message of a {@code MeshFailure}: its code, service and operation. */
   private static final Pattern NESTED_FAILURE = Pattern.compile("(MESH-[A-Z-]+): ([\\w./-]+): ");
 
+  private static final Pattern QUOTED_EXCEPTION =
+      Pattern.compile("MESH-[A-Z-]+: |[\\w$]+\\.[\\w.$]+(: |$)");
+
   private final Ticker ticker;
   private final Predicate<String> external;
   private final AtomicLong nextLineNanos;
@@ -64,6 +67,15 @@ final class ServiceErrors {
               problem.detail().replaceFirst("^\\S+ (on )?\\S+:\\d+ is not", "The caller is not"));
       default -> problem;
     };
+  }
+
+  /**
+   * Returns whether the service has chosen a gRPC status and its description. The mesh also derives
+   * a status from a nested failure or a timeout, and then quotes the exception.
+   */
+  static boolean isWrittenForClients(ProblemDetails problem) {
+    return problem.chosenStatus() != null
+        && !QUOTED_EXCEPTION.matcher(problem.detail()).lookingAt();
   }
 
   private ProblemDetails logAndHide(ProblemDetails problem, String requestId) {

@@ -20,6 +20,7 @@ class ProxyRequestBodyTest extends PublisherContract<ByteString> {
 
   @Override
   protected Flow.Publisher<ByteString> open() {
+    var unused = body.endPrefetch();
     FlowAdapters.toPublisher(source).subscribe(body);
     return FlowAdapters.toFlowPublisher(body);
   }

@@ -4,6 +4,7 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes frames in the negotiated protocol version into buffers supplied by the caller. */
@@ -200,6 +201,9 @@ public final class FrameWriter {
   }
 
   public static String truncate(String text) {
-    return text.length() <= 4096 ? text : text.substring(0, 4096) + "…";
+    // A text may have 12 KiB in UTF-8. ASCII, such as encoded gRPC error details, can use all of
+    // it.
+    int limit = ByteBufUtil.utf8Bytes(text) <= 3 * 4096 ? text.length() : 4096;
+    return text.length() <= limit ? text : text.substring(0, limit) + "…";
   }
 }
