@@ -24,13 +24,17 @@ final class HangupSignal {
       var run =
           MethodHandles.publicLookup()
               .findVirtual(Runnable.class, "run", MethodType.methodType(void.class));
-      signal
-          .getMethod("handle", signal, handler)
-          .invoke(
-              null,
-              signal.getConstructor(String.class).newInstance("HUP"),
-              MethodHandleProxies.asInterfaceInstance(
-                  handler, MethodHandles.dropArguments(run.bindTo(action), 0, signal)));
+      Object previous =
+          signal
+              .getMethod("handle", signal, handler)
+              .invoke(
+                  null,
+                  signal.getConstructor(String.class).newInstance("HUP"),
+                  MethodHandleProxies.asInterfaceInstance(
+                      handler, MethodHandles.dropArguments(run.bindTo(action), 0, signal)));
+      if (handler.getField("SIG_IGN").get(null).equals(previous)) {
+        LOG.info("SIGHUP is ignored, as under nohup, so only a changed file causes a reload");
+      }
     } catch (ReflectiveOperationException e) {
       LOG.info("SIGHUP is not available on this platform, so only a changed file causes a reload");
     }

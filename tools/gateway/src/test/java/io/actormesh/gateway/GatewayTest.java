@@ -91,6 +91,59 @@ class GatewayTest {
     assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(143);
   }
 
+  @Test
+  void reloadsAChangedFileAndOnSighup() throws Exception {
+    String route = "actormesh.ingress.proxy = [{ prefix = /, respond = %d }]";
+    Path routes = Files.writeString(folder.resolve("routes.conf"), route.formatted(201));
+    Path file = Files.writeString(folder.resolve("gateway.conf"), "include \"routes.conf\"");
+    JvmNode node = mesh.start(List.of(mesh.node("a").arguments(file.toString()))).get(0);
+
+    Files.writeString(routes, route.formatted(202));
+    await().until(() -> status("GET", node.uri("/"), "") == 202);
+
+    Files.writeString(routes, route.formatted(203) + "\n" + route.formatted(204));
+    await().until(() -> node.log().contains("the previous routes remain in use"));
+    assertThat(status("GET", node.uri("/"), "")).isEqualTo(202);
+
+    Files.writeString(routes, route.formatted(205));
+    await().until(() -> reloads(node) == 2);
+    assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + node.pid()).start().waitFor())
+        .isZero();
+    // A process that was started with nohup inherits that it ignores the signal.
+    await().until(() -> reloads(node) == 3 || ignoresHangup(node));
+    assertThat(status("GET", node.uri("/"), "")).isEqualTo(205);
+  }
+
+  private static long reloads(JvmNode node) {
+    return node.log().lines().filter(line -> line.contains("Reloaded the configuration")).count();
+  }
+
+  private static boolean ignoresHangup(JvmNode node) {
+    return node.log().contains("SIGHUP is ignored");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"+=, 0, is valid", "=, 1, gateway.conf:2 replaces it"})
+  void checkValidatesAFileWithoutStarting(String operator, int exitCode, String message)
+      throws Exception {
+    String route = "{ prefix = /%s, respond = 204 }";
+    String second = operator.equals("=") ? "[" + route + "]" : route;
+    Path file =
+        Files.writeString(
+            folder.resolve("gateway.conf"),
+            ("actormesh.ingress.proxy = ["
+                    + route
+                    + "]\nactormesh.ingress.proxy "
+                    + operator
+                    + second)
+                .formatted("a", "b"));
+
+    JvmNode node = mesh.node("a").arguments("--check", file.toString()).launch();
+
+    assertThat(node.awaitEnd(JvmMesh.START_LIMIT)).isEqualTo(exitCode);
+    assertThat(node.log()).contains(message).doesNotContain("is ready");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
