@@ -13,6 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -35,7 +37,7 @@ import org.apache.pekko.japi.function.Function;
  *   <li>{@code bare}: plain Pekko HTTP on three ports. The second port adds a unique header to each
  *       response, and the third completes responses on another thread.
  *   <li>{@code cluster}: plain Pekko HTTP in a single-node Pekko cluster
- *   <li>{@code proxy <port>}: an ingress that forwards all requests to a local port
+ *   <li>{@code proxy <port> <routes>}: an ingress whose routes forward to a local port
  * </ul>
  */
 public final class HttpServers {
@@ -44,7 +46,10 @@ public final class HttpServers {
 
   public static void main(String[] arguments) throws Exception {
     System.out.println(
-        "ready " + (arguments[0].equals("proxy") ? proxy(arguments[1]) : start(arguments[0])));
+        "ready "
+            + (arguments[0].equals("proxy")
+                ? proxy(arguments[1], Integer.parseInt(arguments[2]))
+                : start(arguments[0])));
     awaitParentExit();
     System.exit(0);
   }
@@ -72,16 +77,21 @@ public final class HttpServers {
         .expose(Echo.LOOP, http -> http.get("/loop", Echo.Say.class));
   }
 
-  private static String proxy(String upstreamPort) {
+  private static String proxy(String upstreamPort, int count) {
+    // The other prefixes are longer, so a search in the order of precedence would try them first.
+    String others =
+        IntStream.range(1, count)
+            .mapToObj(i -> ", { prefix = \"/service-" + i + "\", service = echo }")
+            .collect(Collectors.joining());
     String routes =
         """
         actormesh.external.echo.endpoints = [{ address = "127.0.0.1:%s" }]
-        actormesh.ingress.proxy = [{ prefix = "/", service = echo }]
+        actormesh.ingress.proxy = [{ prefix = "/", service = echo }%s]
         """;
     return ports(
         MeshNode.builder()
             .config(
-                ConfigFactory.parseString(routes.formatted(upstreamPort))
+                ConfigFactory.parseString(routes.formatted(upstreamPort, others))
                     .withFallback(BenchConfig.mesh()))
             .environment(Map.of("MESH_PORT", "0", "MESH_HTTP_PORT", "0", "MESH_ADMIN_PORT", "0"))
             .start());

@@ -51,24 +51,35 @@ public final class ProxyBenchmark {
     int seconds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 6;
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
     String upstream = firstPort(Backends.run(HttpServers.class, "bare"));
-    Backends.Running node = Backends.run(HttpServers.class, "proxy", upstream);
+
     Nginx nginx = Nginx.start(List.of(upstream));
-    Contender ingress = new Contender("Actormesh", firstPort(node), List.of(node.process().pid()));
-    new JvmMeter(ingress.pids())
-        .warmUp(WARM_UP_SECONDS, () -> LoadTool.WRK.run(ingress.url(), WARM_UP_SECONDS));
+    List<Contender> ingresses = List.of(startIngress(upstream, 10), startIngress(upstream, 1000));
     Backends.await("the nginx workers", () -> nginx.pids().size() > 1);
     Contender baseline = new Contender("nginx", nginx.port(LoadTool.WRK), nginx.pids());
     var unused = LoadTool.WRK.run(baseline.url(), WARM_UP_SECONDS);
     for (int round = 0; round < rounds; round++) {
       baseline.measure(seconds);
-      ingress.measure(seconds);
+      for (Contender ingress : ingresses) {
+        ingress.measure(seconds);
+      }
     }
     System.out.printf(
-        "%-10s %8s %8s %8s %12s %9s %7s%n",
+        "%-24s %8s %8s %8s %12s %9s %7s%n",
         "", "req/s", "p50 ms", "p99 ms", "CPU us/req", "vs nginx", "failed");
     print(baseline, baseline, seconds);
-    print(ingress, baseline, seconds);
+    ingresses.forEach(ingress -> print(ingress, baseline, seconds));
     System.exit(0);
+  }
+
+  private static Contender startIngress(String upstream, int routes) throws Exception {
+    Backends.Running node =
+        Backends.run(HttpServers.class, "proxy", upstream, Integer.toString(routes));
+    Contender ingress =
+        new Contender(
+            "Actormesh, " + routes + " routes", firstPort(node), List.of(node.process().pid()));
+    new JvmMeter(ingress.pids())
+        .warmUp(WARM_UP_SECONDS, () -> LoadTool.WRK.run(ingress.url(), WARM_UP_SECONDS));
+    return ingress;
   }
 
   private static String firstPort(Backends.Running server) {
@@ -79,7 +90,7 @@ public final class ProxyBenchmark {
     Sample median = contender.median();
     System.out.printf(
         Locale.ROOT,
-        "%-10s %8.0f %8.2f %8.2f %12.1f %9.2f %7.0f%n",
+        "%-24s %8.0f %8.2f %8.2f %12.1f %9.2f %7.0f%n",
         contender.name(),
         median.load().requests() / seconds,
         median.load().p50(),
