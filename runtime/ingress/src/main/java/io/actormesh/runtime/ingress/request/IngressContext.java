@@ -49,7 +49,7 @@ public final class IngressContext {
     this.completion = completion;
     this.bodies = bodies;
     this.streams = streams;
-    this.reserve = new PriorityReserve(limiter, wiring.gateway());
+    this.reserve = new PriorityReserve(limiter);
     this.headerParser = new CallHeaderParser(settings);
     this.idempotencyKeys = new IdempotencyKeyHeader(wiring.observer());
     this.caller = MeshCaller.ingress(wiring.node());

@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class PriorityReserve {
 
   private final SharedLimit limiter;
-  private final CallGateway gateway;
 
-  PriorityReserve(SharedLimit limiter, CallGateway gateway) {
+  PriorityReserve(SharedLimit limiter) {
     this.limiter = limiter;
-    this.gateway = gateway;
   }
 
   /**
