@@ -180,6 +180,7 @@ class RouteFiltersTest {
     assertThat(gateway.send("PUT api /", shop[0]))
         .containsIgnoringCase("Allow-Origin: https://eu.shop.test");
     assertThat(gateway.send("PUT api /", cafe[0])).doesNotContainIgnoringCase("Allow-Origin");
+    assertThat(gateway.destination("OPTIONS api /", cafe)).isEqualTo("403");
     assertThat(gateway.destination("OPTIONS own /", cafe)).isEqualTo("b");
     assertThat(gateway.destination("OPTIONS other /", cafe)).isEqualTo("204");
   }

@@ -84,6 +84,17 @@ class RouteReloadTest {
   }
 
   @Test
+  void removedServiceIsNotReportedAsUnavailable() throws Exception {
+    gateway.use(
+        "{ prefix = /, service = retired }", RouteFixture.endpoint("retired", gateway.portOf("a")));
+    assertThat(admin("/mesh/v1/services")).contains("retired");
+
+    gateway.use("{ prefix = /, service = a }");
+
+    assertThat(admin("/mesh/v1/services") + admin("/mesh/v1/check")).doesNotContain("retired");
+  }
+
+  @Test
   void accessRulesChangeWithTheRoutes() {
     gateway.use(
         "{ prefix = /, service = a }",
@@ -115,7 +126,11 @@ class RouteReloadTest {
   }
 
   private static String readiness() throws Exception {
-    URI uri = URI.create("http://127.0.0.1:" + gateway.node.adminPort() + "/health/ready");
+    return admin("/health/ready");
+  }
+
+  private static String admin(String path) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + gateway.node.adminPort() + path);
     return HttpClient.newHttpClient()
         .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
         .body();

@@ -1,6 +1,5 @@
 package io.actormesh.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
@@ -18,7 +17,6 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -97,18 +95,15 @@ record GatewayFile(Config settings, Set<String> files) {
   }
 
   List<Finding> discardedLists() {
-    DiscardedLists check = new DiscardedLists(ConfigFactory.load(settings));
-    List<Finding> findings = new ArrayList<>();
-    for (String file : files) {
-      try {
-        if (!file.endsWith(".properties")) {
-          findings.addAll(check.check(file, new String(Files.readAllBytes(Path.of(file)), UTF_8)));
-        }
-      } catch (IOException e) {
-        throw new ConfigException.Generic("Cannot read " + file + ": " + e, e);
-      }
+    String file = files.iterator().next();
+    try {
+      return file.endsWith(".properties")
+          ? List.of()
+          : DiscardedLists.check(Path.of(file), ConfigFactory.load(settings));
+    } catch (IOException e) {
+      throw new ConfigException.Generic(
+          "Cannot read " + file + " or a file that it includes: " + e, e);
     }
-    return findings;
   }
 
   /** Requires included files. HOCON ignores a missing one, even if it has the access rules. */

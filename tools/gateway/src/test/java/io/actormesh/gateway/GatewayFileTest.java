@@ -28,6 +28,8 @@ class GatewayFileTest {
   @ValueSource(
       strings = {
         "actormesh.ingress.access.rules = [RULE]\nactormesh.ingress.access.rules = [RULE]",
+        "base = [RULE], actormesh.ingress.access.rules = ${base}\nactormesh.ingress.access.rules = [RULE]",
+        "actormesh.ingress.access.rules = [RULE]\nactormesh.ingress.access = null",
         "actormesh { ingress { access.rules += RULE } }\nactormesh.ingress.access { rules = [] }",
         "actormesh.ingress { access { rules: [RULE] } } # [{\n\"actormesh\".ingress.access.rules = [RULE]"
       })
@@ -42,6 +44,29 @@ class GatewayFileTest {
   }
 
   @Test
+  void listOfOneRouteIsFoundOnTheSameLine() throws IOException {
+    String route =
+        "actormesh.ingress.proxy += { path = /a, respond = 404, response-headers.remove = [a], response-headers { remove = [b] } }";
+
+    assertThat(read(route).discardedLists())
+        .singleElement()
+        .asString()
+        .contains("proxy[].response-headers.remove");
+  }
+
+  @Test
+  void defaultsOfAnIncludedFileCanBeOverridden() throws IOException {
+    String lists =
+        "actormesh { ingress.baggage = [a], external.a.endpoints = [{ address = \"a:1\" }] }";
+    Files.writeString(
+        folder.resolve("defaults.json"),
+        "{ \"actormesh\": {\n \"ingress\"\n : { \"baggage\": [\"b\"] } } }");
+    Files.writeString(folder.resolve("defaults.conf"), "\uFEFF" + lists);
+
+    assertThat(read("include required(\"defaults\")\n" + lists).discardedLists()).isEmpty();
+  }
+
+  @Test
   void ruleOfAnIncludedFileIsFound() throws IOException {
     Files.writeString(
         folder.resolve("rules.conf"),
@@ -50,7 +75,7 @@ class GatewayFileTest {
     assertThat(read("include \"rules\"\nactormesh.ingress.access.rules = [RULE]").discardedLists())
         .singleElement()
         .asString()
-        .contains("rules.conf:5", "gateway.conf:3");
+        .contains("rules.conf:3", "gateway.conf:3");
   }
 
   @ParameterizedTest
@@ -61,7 +86,9 @@ class GatewayFileTest {
         "shared = [RULE]\nactormesh.ingress.access.rules = ${shared} [RULE]",
         "# actormesh.ingress.access.rules = [RULE]\nnote = \"\"\"a\n[{ b\"\"\"\nactormesh.ingress.access.rules = [RULE]",
         "actormesh.ingress.proxy += { matches = [\n{ path = /a }], respond = 404 }",
-        "actormesh.external.a.endpoints = [{ address = \"a:1\" }]\nactormesh.external.a.endpoints = [{ address = \"b:1\" }]"
+        "actormesh.ingress.baggage = [a]\nactormesh.ingress.baggage = ${?NO_SUCH_VARIABLE}",
+        "actormesh.ingress.baggage = []\nactormesh.ingress.baggage = [a]",
+        "actormesh.ingress { proxy += { path = /a, hosts = [a], respond = 404 }, proxy += { path = /a, hosts = [b], respond = 404 } }"
       })
   void listThatTakesEffectIsAccepted(String text) throws IOException {
     assertThat(read(text).discardedLists()).isEmpty();

@@ -151,6 +151,14 @@ public final class Externals implements AutoCloseable {
     services.values().forEach(this::updateEndpoints);
   }
 
+  /** Returns whether a {@linkplain #reload reload} has removed a service with static endpoints. */
+  public boolean isRemoved(String name) {
+    Service service = services.get(name);
+    return service != null
+        && !service.settings().endpoints().isEmpty()
+        && !external.root().containsKey(name);
+  }
+
   private void updateEndpoints(Service service) {
     if (!service.settings().endpoints().isEmpty()) {
       service

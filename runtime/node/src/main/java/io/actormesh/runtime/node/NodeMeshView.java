@@ -58,7 +58,9 @@ final class NodeMeshView implements MeshView {
   @Override
   public List<ServiceSummary> services() {
     return Stream.concat(
-            node.directory().names().stream(), node.endpoints().externalServices().stream())
+            node.directory().names().stream(),
+            node.endpoints().externalServices().stream()
+                .filter(name -> !node.externals().isRemoved(name)))
         .distinct()
         .sorted()
         .map(this::summary)

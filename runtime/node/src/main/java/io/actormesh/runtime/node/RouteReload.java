@@ -64,7 +64,7 @@ final class RouteReload {
       node.ports().reloadFailure = null;
       next.warnings().forEach(warning -> LOG.warn("{}", warning));
       LOG.info(
-          "Reloaded the configuration, which has {} routes",
+          "Reloaded the configuration (proxy routes: {})",
           next.settings().ingress().proxy().size());
       return true;
     } catch (RuntimeException e) {

@@ -35,14 +35,18 @@ final class MatchConditions {
       return true;
     }
     String method = operation(exchange, path);
-    String announced =
-        answersPreflight && method.equals("OPTIONS") && header(exchange, "origin") != null
-            ? header(exchange, "access-control-request-method")
-            : null;
+    String announced = answersPreflight ? announcedMethod(exchange) : null;
     return (match.method().isEmpty()
             || match.method().equals(requireNonNullElse(announced, method)))
         && (announced != null || allEqual(match.headers(), name -> header(exchange, name)))
         && allEqual(match.query(), name -> parameter(exchange.client().target(), name));
+  }
+
+  /** Returns the method that a preflight request announces, or null for any other request. */
+  static @Nullable String announcedMethod(RequestExchange exchange) {
+    return exchange.request.method().value().equals("OPTIONS") && header(exchange, "origin") != null
+        ? header(exchange, "access-control-request-method")
+        : null;
   }
 
   private static boolean allEqual(

@@ -86,6 +86,13 @@ final class ProxyRule {
           ProblemDetails.of(
               FailureCode.FORBIDDEN, "The client's address is not allowed to use this route."));
     }
+    // The ingress has already answered a preflight request from an allowed origin.
+    if (cors != null
+        && cors.isEnabled()
+        && MatchConditions.announcedMethod(request.exchange) != null) {
+      throw new InvalidRequestException(
+          ProblemDetails.of(FailureCode.FORBIDDEN, "The origin is not allowed to use this route."));
+    }
     if (settings.maxBody() < Long.MAX_VALUE
         && request.http().entity().getContentLengthOption().orElse(0) > settings.maxBody()) {
       throw new InvalidRequestException(ProxyProblems.tooLarge(settings.maxBody()));

@@ -99,6 +99,6 @@ abstract class RuleRoute implements AttachedRoute {
     }
     return each.service().isEmpty()
         ? "respond with " + each.status()
-        : "forward to " + each.service() + " as " + changed;
+        : "forward to " + each.service() + " as " + each.url().host().orElse("") + changed;
   }
 }
