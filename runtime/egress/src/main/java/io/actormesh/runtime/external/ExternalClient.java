@@ -232,4 +232,14 @@ public final class ExternalClient {
         ? new DeadlineExceeded(renamed, expired.phase())
         : MeshFailure.of(renamed);
   }
+
+  /**
+   * Returns whether the application has set a deadline for an operation.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean hasConfiguredDeadline(String operation) {
+    return calls.configuredDeadline(operation).isPresent();
+  }
 }

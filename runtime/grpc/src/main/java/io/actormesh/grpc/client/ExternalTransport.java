@@ -7,6 +7,7 @@ import io.actormesh.runtime.external.http.StreamedBody;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcMessage;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.NotUsed;
@@ -20,15 +21,16 @@ record ExternalTransport(ExternalClient service) implements StubTransport {
   /** The size up to which messages are combined while the previous write is in progress. */
   private static final int MAX_CHUNK_BYTES = 16 * 1024;
 
+  /** The wait for a stream's response, which can follow a long upload or the first message. */
+  private static final Duration MAX_STREAM_WAIT = Duration.ofDays(1);
+
   @Override
   public Source<byte[], ?> start(StubTransport.Request request) {
     GrpcClient client = GrpcClient.of(service);
     for (var entry : request.metadata().entrySet()) {
       client = client.withMetadata(entry.getKey(), entry.getValue());
     }
-    if (request.deadline() != null) {
-      client = client.withDeadline(request.deadline());
-    }
+
     GrpcMethod<byte[]> method =
         new GrpcMethod<>(
             request.method().getFullMethodName(),
@@ -36,6 +38,14 @@ record ExternalTransport(ExternalClient service) implements StubTransport {
             request.method().isIdempotent());
     boolean streamsResponse = !request.method().getType().serverSendsOneMessage();
     Source<byte[], NotUsed> stream = request.stream();
+    Duration deadline = request.deadline();
+    if (deadline != null) {
+      client =
+          streamsResponse ? client.withStreamDeadline(deadline) : client.withDeadline(deadline);
+    } else if ((streamsResponse || stream != null)
+        && !service.hasConfiguredDeadline(method.operation())) {
+      client = client.withDeadline(MAX_STREAM_WAIT);
+    }
     ExternalRequest http =
         stream == null
             ? client.request(

@@ -249,4 +249,13 @@ public final class GrpcClient {
     message.toByteString().copyTo(bytes, GrpcMessage.PREFIX_LENGTH);
     return ByteString.fromArrayUnsafe(GrpcMessage.frame(bytes));
   }
+
+  /** Returns a client whose deadline also covers a response stream, so that the server is told. */
+  GrpcClient withStreamDeadline(Duration time) {
+    return new GrpcClient(
+        service,
+        headers.copy().set(GrpcHeaders.TIMEOUT, GrpcHeaders.formatTimeout(time.toNanos())),
+        time,
+        priority);
+  }
 }

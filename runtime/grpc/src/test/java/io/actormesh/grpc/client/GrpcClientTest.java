@@ -12,6 +12,7 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.testkit.MeshCluster;
+import io.grpc.ClientCall;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -21,6 +22,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -176,6 +178,40 @@ class GrpcClientTest {
     AmbientContext.leave(previous);
 
     assertThat(Integer.parseInt(join(reply).getValue())).isBetween(1, 100);
+  }
+
+  @Test
+  void stubSendsTheDeadlineOfAStream() {
+    var options = io.grpc.CallOptions.DEFAULT.withDeadlineAfter(100, TimeUnit.SECONDS);
+
+    var responses =
+        ClientCalls.blockingServerStreamingCall(
+            stubCall(MethodDescriptor.MethodType.SERVER_STREAMING, options),
+            StringValue.of("deadline"));
+
+    assertThat(Integer.parseInt(responses.next().getValue())).isBetween(30, 100);
+  }
+
+  @Test
+  void stubsUploadIsNotLimitedByTheBuiltInDeadline() {
+    var call = stubCall(MethodDescriptor.MethodType.CLIENT_STREAMING, io.grpc.CallOptions.DEFAULT);
+
+    assertThat(
+            Integer.parseInt(
+                ClientCalls.blockingUnaryCall(call, StringValue.of("deadline")).getValue()))
+        .isGreaterThan(3600);
+  }
+
+  private static ClientCall<StringValue, StringValue> stubCall(
+      MethodDescriptor.MethodType type, io.grpc.CallOptions options) {
+    var marshaller = ProtoUtils.marshaller(StringValue.getDefaultInstance());
+    return GrpcChannel.of(mesh.external("single"))
+        .newCall(
+            MethodDescriptor.newBuilder(marshaller, marshaller)
+                .setFullMethodName("test.Script/Run")
+                .setType(type)
+                .build(),
+            options);
   }
 
   @Test
