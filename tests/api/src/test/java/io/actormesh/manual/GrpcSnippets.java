@@ -5,8 +5,6 @@ import com.google.protobuf.Empty;
 import io.actormesh.grpc.client.GrpcChannel;
 import io.actormesh.grpc.client.GrpcCode;
 import io.actormesh.grpc.client.GrpcException;
-import io.actormesh.grpc.metadata.GrpcMetadata;
-import io.actormesh.grpc.metadata.GrpcReply;
 import io.actormesh.grpc.proto.ProtoService;
 import io.actormesh.grpc.testkit.ProtoSchema;
 import io.actormesh.manual.ExposeAServiceSnippets.Greeter;
@@ -75,24 +73,5 @@ final class GrpcSnippets {
     var rates = RatesGrpc.newFutureStub(GrpcChannel.of(node.external("rates")));
     var carts = CartServiceGrpc.newFutureStub(GrpcChannel.of(node.client(CONTRACT), node.system()));
     return List.of(rates, carts);
-  }
-
-  static final class WithMetadata {
-    sealed interface Command {}
-
-    record GetCart(
-        GetCartRequest request,
-        GrpcMetadata metadata,
-        ActorRef<StatusReply<GrpcReply<Cart>>> replyTo)
-        implements Command {}
-
-    static String reply(GetCart get, Cart cart) {
-      String tenant = get.metadata().get("tenant").orElse("");
-      get.replyTo()
-          .tell(
-              StatusReply.success(
-                  GrpcReply.of(cart).withHeaders(GrpcMetadata.empty().with("cart-version", "7"))));
-      return tenant;
-    }
   }
 }
