@@ -74,7 +74,9 @@ public abstract class BufferedPublisher<T> implements Publisher<T>, Subscription
     }
   }
 
-  /** Signals what the buffer and the demand allow. Must be called after the buffer has grown. */
+  /**
+   * Delivers the requested elements, and then the end. Must be called after the buffer has grown.
+   */
   public final void deliver() {
     if (delivering) {
       return;

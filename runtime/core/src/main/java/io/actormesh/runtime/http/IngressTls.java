@@ -46,7 +46,7 @@ public final class IngressTls {
   private final TlsSettings settings;
   private final String[] applicationProtocols;
 
-  /** The default certificate, followed by those that clients select by SNI. */
+  /** The default certificate, followed by the certificates that clients select by SNI. */
   private final List<ReloadingCredentials> credentials;
 
   private final TrustManager @Nullable [] trust;
@@ -122,7 +122,8 @@ public final class IngressTls {
    * Loads the files for a server that requests an optional client certificate, without validating
    * it.
    *
-   * @param certificates the default certificate, followed by those that clients select by SNI
+   * @param certificates the default certificate, followed by the certificates that clients select
+   *     by SNI
    * @param clientAuthorities the authorities to name in the request, or null to request no
    *     certificate
    */

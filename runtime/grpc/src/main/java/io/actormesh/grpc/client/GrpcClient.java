@@ -250,7 +250,7 @@ public final class GrpcClient {
     return ByteString.fromArrayUnsafe(GrpcMessage.frame(bytes));
   }
 
-  /** Returns a client whose deadline also covers a response stream, so that the server is told. */
+  /** Returns a client that sends its deadline to the server even if the response is a stream. */
   GrpcClient withStreamDeadline(Duration time) {
     return new GrpcClient(
         service,

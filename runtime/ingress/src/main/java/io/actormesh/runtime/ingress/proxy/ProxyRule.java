@@ -25,7 +25,7 @@ final class ProxyRule {
 
   final ProxyRouteSettings settings;
 
-  /** The route's CORS settings, or null if those of the ingress apply. */
+  /** The route's CORS settings, or null if the ingress's settings apply. */
   final @Nullable Cors cors;
 
   private final List<CidrRange> clients;
@@ -86,7 +86,7 @@ final class ProxyRule {
           ProblemDetails.of(
               FailureCode.FORBIDDEN, "The client's address is not allowed to use this route."));
     }
-    // The ingress has already answered a preflight request from an allowed origin.
+    // The ingress has already responded to a preflight request from an allowed origin.
     if (cors != null
         && cors.isEnabled()
         && MatchConditions.announcedMethod(request.exchange) != null) {

@@ -138,7 +138,7 @@ public interface IngressRoute {
     return true;
   }
 
-  /** Returns the CORS settings that replace those of the ingress, or null. */
+  /** Returns the route's CORS settings, or null if the ingress's settings apply. */
   default @Nullable Cors cors() {
     return null;
   }
@@ -147,7 +147,7 @@ public interface IngressRoute {
   default void filterResponse(List<HttpHeader> headers) {}
 
   /**
-   * Returns what {@code meshctl explain} shows: the {@code action}, and optionally its {@code
+   * Returns the fields for {@code meshctl explain}: the {@code action}, and optionally its {@code
    * setting}.
    */
   default Map<String, String> describe(RequestExchange exchange) {

@@ -133,7 +133,7 @@ final class RouteTable {
   /**
    * Returns the application's routes for a request that no other route matches.
    *
-   * @param preferred whether the error says more than the application's own 404
+   * @param preferred whether the error is more specific than the application's 404
    */
   private IngressRoute orApplication(InvalidRequestException unmatched, boolean preferred) {
     if (application == null) {
