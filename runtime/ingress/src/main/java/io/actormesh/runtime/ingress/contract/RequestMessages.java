@@ -40,8 +40,7 @@ final class RequestMessages {
    * @throws InvalidRequestException if the query contains a parameter that the route does not
    *     accept
    */
-  Map<String, List<String>> parameters(
-      Route<?> route, List<String> values, HttpRequest request) {
+  Map<String, List<String>> parameters(Route<?> route, List<String> values, HttpRequest request) {
     return parameters(route, route.query(), values, request);
   }
 
