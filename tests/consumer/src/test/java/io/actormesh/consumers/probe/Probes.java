@@ -34,7 +34,7 @@ public final class Probes {
   /** The value of a counter. */
   public record Count(int value) {}
 
-  /** A request for the caller's identity, which is answered after a delay. */
+  /** A request that returns the caller's identity after a delay. */
   public record Whoami(int delay, ActorRef<StatusReply<Caller>> replyTo) {}
 
   /** The identity that a handler sees. */
