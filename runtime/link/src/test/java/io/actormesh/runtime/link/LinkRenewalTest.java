@@ -128,8 +128,7 @@ class LinkRenewalTest {
 
   /** Increases the silence timeouts, because a {@link RawPeer} does not respond to PING frames. */
   private static LinkSettings withLongSilenceTimeouts(LinkSettings settings) {
-    return settings.withTimes(
-        NettyNode.TEST_TIMES.withSilence(Duration.ofSeconds(20), Duration.ofSeconds(40)));
+    return settings.withTimes(NettyNode.PATIENT_TIMES);
   }
 
   private static TestCall send(Link link, String text) {

@@ -122,20 +122,23 @@ class NettyLinkFaultTest {
   @Test
   void blackHoledPeerIsMarkedSilentAndThenFailsInFlightCalls() {
     server.handler.setBehavior(TestInboundHandler::hold);
-    try (TcpProxy proxy = new TcpProxy(server.transport().boundPort())) {
+    try (NettyNode caller =
+            new NettyNode(
+                "caller", 13, s -> s.withTimes(NettyNode.TEST_TIMES), MembershipGate.allowAll());
+        TcpProxy proxy = new TcpProxy(server.transport().boundPort())) {
       LinkPeer peer = server.peerAt(proxy.port());
       TestCall call = TestCall.echo("x");
-      client.transport().to(peer).send(call);
+      caller.transport().to(peer).send(call);
       await().until(() -> server.handler.calls().size() == 1);
       proxy.blackHole(true);
       long startNanos = Ticker.system().nowNanos();
-      await().until(() -> client.transport().to(peer).state() == LinkState.SILENT);
+      await().until(() -> caller.transport().to(peer).state() == LinkState.SILENT);
       assertThat(Duration.ofNanos(Ticker.system().nowNanos() - startNanos))
           .isGreaterThan(Duration.ofMillis(500));
       awaitOutcome(call, "SILENT may have run");
-      assertThat(client.transport().to(peer).state()).isEqualTo(LinkState.DOWN);
+      assertThat(caller.transport().to(peer).state()).isEqualTo(LinkState.DOWN);
       proxy.blackHole(false);
-      await().until(() -> client.transport().to(peer).state() == LinkState.UP);
+      await().until(() -> caller.transport().to(peer).state() == LinkState.UP);
     }
   }
 

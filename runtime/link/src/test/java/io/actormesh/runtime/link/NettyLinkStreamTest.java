@@ -27,15 +27,21 @@ class NettyLinkStreamTest {
       new StreamLimits(4, 64 * 1024, Duration.ofSeconds(20), 2);
   private static final long CALL_ID = 1L << OutboundTable.SLOT_BITS;
 
-  private final NettyNode server = node("server", 11);
-  private final NettyNode client = node("client", 12);
+  private NettyNode server = node("server", 11, NettyNode.PATIENT_TIMES);
+  private NettyNode client = node("client", 12, NettyNode.PATIENT_TIMES);
 
-  private static NettyNode node(String name, long incarnation) {
+  private static NettyNode node(String name, long incarnation, LinkTimes times) {
     return new NettyNode(
         name,
         incarnation,
-        settings -> settings.withStreams(SMALL_LIMITS),
+        settings -> settings.withStreams(SMALL_LIMITS).withTimes(times),
         MembershipGate.allowAll());
+  }
+
+  private void detectSilenceQuickly() {
+    close();
+    server = node("server", 11, NettyNode.TEST_TIMES);
+    client = node("client", 12, NettyNode.TEST_TIMES);
   }
 
   @AfterEach
@@ -46,6 +52,7 @@ class NettyLinkStreamTest {
 
   @Test
   void silentConnectionFailsStreamsOnBothSides() {
+    detectSilenceQuickly();
     try (TcpProxy proxy = new TcpProxy(server.transport().boundPort())) {
       Link link = client.transport().to(server.peerAt(proxy.port()));
       TestProducer producer = TestProducer.endless();
@@ -63,6 +70,7 @@ class NettyLinkStreamTest {
   @Test
   @Tag("extended")
   void idleStreamSurvivesSilenceTimeout() {
+    detectSilenceQuickly();
     Link link = client.transport().to(server.peer());
     TestReader reader = TestReader.manual().subscribeTo(openReplyStream(link, TestProducer.of(2)));
     await().until(reader::subscribed);

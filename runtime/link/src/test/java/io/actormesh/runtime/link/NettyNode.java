@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A test node that consists only of a TCP link transport on the loopback interface. */
 final class NettyNode implements AutoCloseable {
 
+  /** The times for tests of a silent peer, which must be detected quickly. */
   static final LinkTimes TEST_TIMES =
       new LinkTimes(
           Duration.ofSeconds(5),
@@ -25,6 +26,10 @@ final class NettyNode implements AutoCloseable {
           Duration.ofSeconds(10),
           Duration.ofMillis(10),
           Duration.ofMillis(100));
+
+  /** The default times, with which a handler or a busy machine can delay a node's event loop. */
+  static final LinkTimes PATIENT_TIMES =
+      TEST_TIMES.withSilence(Duration.ofSeconds(20), Duration.ofSeconds(40));
 
   final TestInboundHandler handler = new TestInboundHandler();
   final List<String> states = new CopyOnWriteArrayList<>();
@@ -53,7 +58,7 @@ final class NettyNode implements AutoCloseable {
     }
     loops = LinkLoops.start(name, 2);
     LinkSettings settings =
-        customizer.apply(LinkSettings.of("test", this::self, "127.0.0.1").withTimes(TEST_TIMES));
+        customizer.apply(LinkSettings.of("test", this::self, "127.0.0.1").withTimes(PATIENT_TIMES));
     transport = NettyLinkTransport.start(settings, environment(), gate, handler);
   }
 
