@@ -19,7 +19,8 @@
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <!-- Each test starts a Maven build and a node. -->
     <test.forks>1</test.forks>
-    <test.jvm.module>"-Dmaven.home=${maven.home}" "-Dmaven.repo=${settings.localRepository}"</test.jvm.module>
+    <!-- The timeout allows for the downloads of a build, on a machine that also runs other tests. -->
+    <test.jvm.module>-Djunit.jupiter.execution.timeout.default=10m "-Dmaven.home=${maven.home}" "-Dmaven.repo=${settings.localRepository}"</test.jvm.module>
   </properties>
 
   <dependencies>

@@ -15,14 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("extended")
 @StartsJvms
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // JUnit calls startMesh first.
 class LauncherSuiteTest {
 
@@ -62,7 +59,6 @@ class LauncherSuiteTest {
   private static int count;
 
   @BeforeAll
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   static void startMesh() throws Exception {
     database = PostgresDatabase.create();
     Files.writeString(folder.resolve("suite.conf"), SETTINGS + database.settings());
@@ -83,7 +79,6 @@ class LauncherSuiteTest {
   }
 
   @AfterEach
-  @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void awaitThePeersAlone() {
     await().atMost(TIMEOUT).until(() -> members() == PEERS.size());
     assertThat(PEERS).allMatch(ProbeNode::isReady);

@@ -12,16 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the tests of the Spring Boot sample, on the embedded default and on PostgreSQL. */
 @Tag("extended")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SpringSampleTest {
 
   private static final String VERSION = "4.2.0";
