@@ -2,14 +2,18 @@ package io.actormesh.runtime.ingress.application;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.ingress.connection.ReadDeadline;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.connection.UnreadResponse;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
+import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.throttle.share.Share;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.stream.Attributes;
@@ -38,20 +42,27 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
   private final OpenStreams streams;
   private final Share permit;
   private final OptionalLong length;
-  private final TransferAllowance allowance;
+  private final ReadDeadline deadline;
+  private final Ticker ticker;
   private final Runnable onAbandoned;
 
   private Download(
       RequestExchange exchange,
       OpenStreams streams,
       OptionalLong length,
-      TransferAllowance allowance,
+      IngressSettings settings,
+      Ticker ticker,
       Runnable onAbandoned) {
     this.observer = requireNonNull(exchange.routeObserver);
     this.client = exchange.request.getAttribute(RequestClient.KEY).orElseThrow();
     this.streams = streams;
     this.length = length;
-    this.allowance = allowance;
+    this.ticker = ticker;
+    this.deadline =
+        new ReadDeadline(
+            settings.connections().idleTimeout(),
+            settings.connections().minReadRate(),
+            ticker.nowNanos());
     this.onAbandoned = onAbandoned;
     this.permit =
         exchange.request.method().isSafe()
@@ -71,9 +82,10 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
       RequestExchange exchange,
       OpenStreams streams,
       OptionalLong length,
-      TransferAllowance allowance,
+      IngressSettings settings,
+      Ticker ticker,
       Runnable onAbandoned) {
-    Download download = new Download(exchange, streams, length, allowance, onAbandoned);
+    Download download = new Download(exchange, streams, length, settings, ticker, onAbandoned);
 
     download.observer.streamBegin();
     download.client.awaitReader(download);
@@ -118,7 +130,7 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
             public void onPull() {
               if (sent > 0) {
                 cancelTimer(out);
-                allowance.stopWaiting();
+                deadline.onAccepted(ticker.nowNanos());
               }
               pull(in);
             }
@@ -156,8 +168,12 @@ final class Download extends GraphStage<FlowShape<ByteString, ByteString>>
       } else {
         sent += chunk.size();
         observer.streamBytes(chunk.size());
-        allowance.add(chunk.size());
-        scheduleOnce(out, allowance.startWaiting());
+        long nowNanos = ticker.nowNanos();
+        deadline.onWrite(chunk.size(), nowNanos);
+        // A single chunk can be larger than the credit that fast reading earns.
+        long waitNanos =
+            Math.max(deadline.remainingNanos(nowNanos), deadline.transferNanos(chunk.size()));
+        scheduleOnce(out, Duration.ofNanos(Math.max(1, waitNanos)));
         push(out, chunk);
       }
     }

@@ -143,8 +143,8 @@ final class RouteResponses {
       data = data.via(drain.flow());
     }
     Runnable discardLater = () -> system.executionContext().execute(() -> discard(response));
-    TransferAllowance allowance = TransferAllowance.forDownload(settings, ticker);
-    data = data.via(Download.open(exchange, streams, length, allowance, discardLater));
+
+    data = data.via(Download.open(exchange, streams, length, settings, ticker, discardLater));
     return length.isPresent()
         ? HttpEntities.create(entity.getContentType(), length.getAsLong(), data)
         : HttpEntities.createChunked(entity.getContentType(), data);

@@ -52,7 +52,7 @@ final class Upload extends GraphStage<FlowShape<ByteString, ByteString>> {
       Consumer<Throwable> failRequest) {
     this.request = request;
     this.entity = request.exchange.request.entity();
-    this.allowance = TransferAllowance.forUpload(environment.settings(), environment.ticker());
+    this.allowance = new TransferAllowance(environment.settings(), environment.ticker());
     this.timeout = environment.settings().requests().bodyTimeout();
     this.onProgress = onProgress;
     this.failRequest = failRequest;

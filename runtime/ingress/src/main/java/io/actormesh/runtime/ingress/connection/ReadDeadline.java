@@ -20,6 +20,7 @@ public final class ReadDeadline {
   private final long timeoutNanos;
   private final double nanosPerByte;
   private long readByNanos;
+  private long lagNanos;
 
   /**
    * Starts the timeout.
@@ -34,8 +35,21 @@ public final class ReadDeadline {
 
   public void onWrite(long bytes, long nowNanos) {
     double backlogNanos =
-        (double) Math.max(0, readByNanos - nowNanos) + (double) bytes * nanosPerByte;
+        (double) Math.max(-lagNanos, readByNanos - nowNanos) + (double) transferNanos(bytes);
     readByNanos = nowNanos + (long) Math.min(backlogNanos, MAX_BUFFERED_BYTES * nanosPerByte);
+  }
+
+  /**
+   * Records that the client has accepted the last write. If it is behind the minimum rate, later
+   * writes start with that lag, so that a slow client times out like a stalled one.
+   */
+  public void onAccepted(long nowNanos) {
+    lagNanos = Math.max(0, nowNanos - readByNanos);
+  }
+
+  /** Returns the time that a client needs to read the given bytes at the minimum rate. */
+  public long transferNanos(long bytes) {
+    return (long) ((double) bytes * nanosPerByte);
   }
 
   /**

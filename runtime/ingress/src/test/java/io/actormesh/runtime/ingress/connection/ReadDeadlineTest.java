@@ -25,4 +25,14 @@ class ReadDeadlineTest {
     deadline.onWrite(1L << 40, 0);
     assertThat(deadline.remainingNanos(0)).isEqualTo((1024 + 30) * SECOND);
   }
+
+  @Test
+  void lagOfASlowClientAccumulatesButIdleTimeDoesNot() {
+    deadline.onWrite(16_384, 0);
+    deadline.onAccepted(21 * SECOND);
+
+    deadline.onWrite(16_384, 500 * SECOND);
+
+    assertThat(deadline.remainingNanos(500 * SECOND)).isEqualTo((30 - 20 + 1) * SECOND);
+  }
 }
