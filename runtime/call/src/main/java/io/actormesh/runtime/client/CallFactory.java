@@ -54,6 +54,10 @@ final class CallFactory<C> {
     return contract;
   }
 
+  boolean hasConfiguredDeadline(String operation) {
+    return environment.routing().policies().hasConfiguredDeadline(contract.name(), operation);
+  }
+
   void clearEdgeCache() {
     targets.values().forEach(target -> target.stats().clearEdgeCache());
   }

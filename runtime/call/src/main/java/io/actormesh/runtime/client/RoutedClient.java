@@ -28,7 +28,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link ServiceClient} implementation, which sends calls through a {@link CallPath}. */
-final class RoutedClient<C> implements ServiceClient<C> {
+final class RoutedClient<C> implements ServiceClient<C>, ConfiguredDeadlines {
 
   private static final UnaryOperator<Object> UNCHANGED = UnaryOperator.identity();
 
@@ -138,6 +138,11 @@ final class RoutedClient<C> implements ServiceClient<C> {
   @Override
   public ServiceClient<C> withDeadline(Duration deadline) {
     return with(defaults.withDeadline(deadline));
+  }
+
+  @Override
+  public boolean hasConfiguredDeadline(String operation) {
+    return defaults.deadline() != null || callFactory.hasConfiguredDeadline(operation);
   }
 
   @Override

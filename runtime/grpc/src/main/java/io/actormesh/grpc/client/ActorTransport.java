@@ -6,6 +6,7 @@ import io.actormesh.grpc.schema.ResponseMetadata;
 import io.actormesh.grpc.schema.ServiceSchema;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.client.CallOptions;
+import io.actormesh.runtime.client.ConfiguredDeadlines;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.MeshFailure;
@@ -16,6 +17,7 @@ import io.actormesh.runtime.ingress.ExposedService;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -150,8 +152,14 @@ final class ActorTransport<C> implements StubTransport {
 
   private CompletableFuture<Object> call(
       Operation<C> operation, C message, StubTransport.Request request) {
-    ServiceClient<C> client =
-        request.deadline() == null ? service : service.withDeadline(request.deadline());
+    Duration deadline = request.deadline();
+    if (deadline == null
+        && (operation.streamsArgument() || operation.streamsReply())
+        && service instanceof ConfiguredDeadlines deadlines
+        && !deadlines.hasConfiguredDeadline(operation.name())) {
+      deadline = MAX_STREAM_WAIT;
+    }
+    ServiceClient<C> client = deadline == null ? service : service.withDeadline(deadline);
     Map<String, String> entries = new HashMap<>();
     for (var entry : request.metadata().entrySet()) {
       String value = String.join(",", entry.getValue());

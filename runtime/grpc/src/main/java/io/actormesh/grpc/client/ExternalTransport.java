@@ -21,9 +21,6 @@ record ExternalTransport(ExternalClient service) implements StubTransport {
   /** The size up to which messages are combined while the previous write is in progress. */
   private static final int MAX_CHUNK_BYTES = 16 * 1024;
 
-  /** The wait for a stream's response, which can follow a long upload or the first message. */
-  private static final Duration MAX_STREAM_WAIT = Duration.ofDays(1);
-
   @Override
   public Source<byte[], ?> start(StubTransport.Request request) {
     GrpcClient client = GrpcClient.of(service);

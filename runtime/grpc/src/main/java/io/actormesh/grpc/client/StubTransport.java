@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 interface StubTransport {
 
   /**
+   * The wait for the response of a streaming call without any deadline. The response can follow a
+   * long upload or the first message.
+   */
+  Duration MAX_STREAM_WAIT = Duration.ofDays(1);
+
+  /**
    * The request of a call.
    *
    * @param message the only message, or an empty array if the client streams

@@ -84,6 +84,11 @@ class GrpcServerParityTest {
           io.grpc.testing.integration.Test.getDescriptor().findServiceByName("TestService"),
           ServiceContract.of("parity", Command.class));
 
+  private static final ServiceContract<Command> UNCONFIGURED =
+      ProtoService.implement(
+          io.grpc.testing.integration.Test.getDescriptor().findServiceByName("TestService"),
+          ServiceContract.of("unconfigured", Command.class));
+
   private static final Metadata.Key<String> TENANT =
       Metadata.Key.of("tenant", Metadata.ASCII_STRING_MARSHALLER);
   private static final Duration UPLOAD_DEADLINE = Duration.ofSeconds(2);
@@ -119,6 +124,7 @@ class GrpcServerParityTest {
                     node.expose(CONTRACT);
                   } else {
                     node.host(CONTRACT, GrpcServerParityTest::service);
+                    node.host(UNCONFIGURED, GrpcServerParityTest::service);
                   }
                 })
             .start();
@@ -278,7 +284,7 @@ class GrpcServerParityTest {
   @Test
   void uploadThatMakesProgressOutlastsThePolicysDeadline() {
     var count = new CompletableFuture<Integer>();
-    StreamObserver<StreamingInputCallRequest> upload = upload(count);
+    StreamObserver<StreamingInputCallRequest> upload = upload(direct, count);
     var sent = new AtomicInteger();
 
     await()
@@ -298,7 +304,7 @@ class GrpcServerParityTest {
   void stalledUploadFails() {
     var count = new CompletableFuture<Integer>();
 
-    upload(count).onNext(StreamingInputCallRequest.getDefaultInstance());
+    upload(direct, count).onNext(StreamingInputCallRequest.getDefaultInstance());
 
     assertThat(count)
         .failsWithin(Duration.ofSeconds(30))
@@ -306,10 +312,38 @@ class GrpcServerParityTest {
         .withMessageContaining("DEADLINE_EXCEEDED");
   }
 
+  @Test
+  void configuredDeadlineLimitsAnUploadOnAChannelToAnActor() {
+    var count = new CompletableFuture<Integer>();
+
+    upload(Via.MESH.channel(), count).onNext(StreamingInputCallRequest.getDefaultInstance());
+
+    assertThat(count)
+        .failsWithin(Duration.ofSeconds(30))
+        .withThrowableThat()
+        .withMessageContaining("DEADLINE_EXCEEDED");
+  }
+
+  @Test
+  void builtInDeadlineDoesNotLimitAnUploadOnAChannelToAnActor() {
+    var count = new CompletableFuture<Integer>();
+    Channel channel = GrpcChannel.of(mesh.node(0).client(UNCONFIGURED), mesh.node(0).system());
+    StreamObserver<StreamingInputCallRequest> upload = upload(channel, count);
+    upload.onNext(StreamingInputCallRequest.getDefaultInstance());
+
+    await()
+        .during(Duration.ofSeconds(6))
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> !count.isDone());
+    upload.onCompleted();
+
+    assertThat(count).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(1);
+  }
+
   private static StreamObserver<StreamingInputCallRequest> upload(
-      CompletableFuture<Integer> count) {
+      Channel channel, CompletableFuture<Integer> count) {
     return ClientCalls.asyncClientStreamingCall(
-        direct.newCall(TestServiceGrpc.getStreamingInputCallMethod(), CallOptions.DEFAULT),
+        channel.newCall(TestServiceGrpc.getStreamingInputCallMethod(), CallOptions.DEFAULT),
         new StreamObserver<>() {
           @Override
           public void onNext(StreamingInputCallResponse response) {

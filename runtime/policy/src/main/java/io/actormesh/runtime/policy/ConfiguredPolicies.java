@@ -3,12 +3,14 @@ package io.actormesh.runtime.policy;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.contract.ServiceContract;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -507,5 +509,20 @@ public final class ConfiguredPolicies implements Policies {
   @ApiStatus.Internal
   public boolean setsExternalDeadline(String service, String operation) {
     return !serves(service) && config.setsDeadline(service, operation);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  @Override
+  public boolean hasConfiguredDeadline(String service, String operation) {
+    Duration builtIn =
+        ConfigFactory.defaultReference(getClass().getClassLoader())
+            .getDuration("actormesh.services.default.deadline");
+    return config.setsDeadline(service, operation)
+        || !of(service).current().operation(operation).deadline().equals(builtIn);
   }
 }

@@ -19,4 +19,14 @@ public interface Policies {
    */
   @ApiStatus.Internal
   default void registerClient(ServiceContract<?> contract) {}
+
+  /**
+   * Returns whether a setting, a contract or an operator has chosen the deadline of an operation.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  default boolean hasConfiguredDeadline(String service, String operation) {
+    return true;
+  }
 }
