@@ -7,6 +7,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -61,6 +62,13 @@ public record Credentials(Optional<TlsIdentity> identity, List<X509Certificate> 
    */
   public Optional<Instant> expiry() {
     return identity.map(TlsIdentity::expiry);
+  }
+
+  /** Returns the expiry time of the longest-lived CA certificate, or empty if there is none. */
+  public Optional<Instant> authorityExpiry() {
+    return authorities.stream()
+        .map(each -> each.getNotAfter().toInstant())
+        .max(Comparator.naturalOrder());
   }
 
   /** Creates a TLS context with these credentials. */

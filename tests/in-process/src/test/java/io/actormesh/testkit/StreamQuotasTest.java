@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.telemetry.MetricSource;
-import io.actormesh.runtime.telemetry.StreamQuotaSnapshot;
 import io.actormesh.throttle.Rate;
 import java.time.Duration;
 import java.util.List;
@@ -25,11 +23,13 @@ class StreamQuotasTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private static StreamQuotaSnapshot stats(MeshNode node, String name) {
-    return node.metrics().sources().read(MetricSource.STREAM_QUOTAS).stream()
-        .filter(quota -> quota.name().equals(name))
+  private static double metric(MeshNode node, String quota, String suffix) {
+    return node.metrics().samples().stream()
+        .filter(sample -> sample.name().equals("mesh_stream_quota_" + suffix))
+        .filter(sample -> sample.labels().containsValue(quota))
         .findAny()
-        .orElseThrow();
+        .orElseThrow()
+        .value();
   }
 
   private static UniqueKillSwitch runEndlessStream(MeshNode node, String name, Rate rate) {
@@ -56,7 +56,7 @@ class StreamQuotasTest {
           .succeedsWithin(TIMEOUT)
           .isEqualTo(IntStream.rangeClosed(1, 30).boxed().toList());
     }
-    assertThat(stats(mesh.node(0), "ordered").permits()).isEqualTo(60);
+    assertThat(metric(mesh.node(0), "ordered", "permits")).isEqualTo(60);
   }
 
   @Test
@@ -70,7 +70,7 @@ class StreamQuotasTest {
     assertThat(uploads.runWith(Sink.seq(), node.system()))
         .succeedsWithin(TIMEOUT)
         .isEqualTo(documents);
-    assertThat(stats(node, "uploads").permits()).isEqualTo(15);
+    assertThat(metric(node, "uploads", "permits")).isEqualTo(15);
   }
 
   @Test
@@ -78,7 +78,7 @@ class StreamQuotasTest {
     for (MeshNode node : mesh.nodes()) {
       UniqueKillSwitch stream = runEndlessStream(node, "alone", Rate.perSecond(10));
       try {
-        await().atMost(TIMEOUT).until(() -> stats(node, "alone").share() > 9.5);
+        await().atMost(TIMEOUT).until(() -> metric(node, "alone", "share") > 9.5);
       } finally {
         stream.shutdown();
       }
@@ -91,8 +91,8 @@ class StreamQuotasTest {
     UniqueKillSwitch stream = runEndlessStream(mesh.node(1), "disputed", Rate.perSecond(50));
     try {
       for (MeshNode node : mesh.nodes()) {
-        await().atMost(TIMEOUT).until(() -> stats(node, "disputed").conflict());
-        assertThat(stats(node, "disputed").rate()).isEqualTo(10);
+        await().atMost(TIMEOUT).until(() -> metric(node, "disputed", "conflict") == 1);
+        assertThat(metric(node, "disputed", "rate")).isEqualTo(10);
       }
     } finally {
       stream.shutdown();

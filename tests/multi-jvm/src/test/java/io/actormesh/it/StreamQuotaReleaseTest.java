@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.MetricSample;
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.UsesRelease;
@@ -14,6 +14,7 @@ import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.throttle.Rate;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
@@ -49,11 +50,21 @@ class StreamQuotaReleaseTest {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(
-              () ->
-                  assertThat(node.metrics().sources().read(MetricSource.STREAM_QUOTAS))
-                      .hasSize(QUOTAS)
-                      .allMatch(quota -> quota.share() > 9.5 && quota.permits() > 20));
+              () -> {
+                assertThat(values(node, "mesh_stream_quota_share"))
+                    .hasSize(QUOTAS)
+                    .allMatch(share -> share > 9.5);
+                assertThat(values(node, "mesh_stream_quota_permits"))
+                    .allMatch(permits -> permits > 20);
+              });
       assertThat(earlier.log()).doesNotContain("declarations", "deserialize");
     }
+  }
+
+  private static List<Double> values(MeshNode node, String metric) {
+    return node.metrics().samples().stream()
+        .filter(sample -> sample.name().equals(metric))
+        .map(MetricSample::value)
+        .toList();
   }
 }

@@ -18,8 +18,7 @@ import io.actormesh.runtime.policy.PublishedPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
 import io.actormesh.runtime.telemetry.CallerLimitsSnapshot;
-import io.actormesh.runtime.telemetry.ExternalLimitsSnapshot;
-import io.actormesh.runtime.telemetry.MirrorSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.QuotaSnapshot;
 import io.actormesh.throttle.share.LimitHolder;
 import java.time.Duration;
@@ -219,13 +218,6 @@ public final class Clients implements AutoCloseable {
     return Collections.unmodifiableMap(mirrored);
   }
 
-  /** Returns a snapshot of the mirroring counters of each service. */
-  public List<MirrorSnapshot> mirrorCounts() {
-    return mirrored.entrySet().stream()
-        .map(each -> each.getValue().snapshot(each.getKey()))
-        .toList();
-  }
-
   /**
    * Returns a stage that completes when the messages that were sent to actor references so far have
    * been delivered or have failed, or at the latest after the timeout.
@@ -294,14 +286,20 @@ public final class Clients implements AutoCloseable {
         .toList();
   }
 
-  /** Returns a snapshot of the limits that only external services have. */
-  public List<ExternalLimitsSnapshot> externalStats() {
-    return externals.values().stream()
-        .map(
-            each ->
-                new ExternalLimitsSnapshot(
-                    each.service(), each.bulkhead().limits().externalStats()))
-        .toList();
+  /**
+   * Writes the metrics of mirroring, of hedging and of the limits that only external services have.
+   */
+  public void writeMetrics(MetricWriter out) {
+    mirrored.forEach((service, stats) -> stats.writeMetrics(out.with("service", service)));
+    hedging().stats().forEach(operation -> operation.writeMetrics(out));
+    for (DestinationCalls external : externals.values()) {
+      MetricWriter service = out.with("service", external.service());
+      external
+          .bulkhead()
+          .limits()
+          .externalStats()
+          .forEach(limit -> limit.writeCallerMetrics(service));
+    }
   }
 
   /** Returns one bulkhead per name. A mesh service hides an external service of the same name. */

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.client;
 
 import io.actormesh.router.resilience.Hedger;
-import io.actormesh.runtime.telemetry.HedgeSnapshot;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

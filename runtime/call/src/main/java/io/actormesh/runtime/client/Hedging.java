@@ -3,7 +3,6 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.cluster.Explanation;
 import io.actormesh.router.resilience.Hedger;
 import io.actormesh.runtime.policy.OperationPolicy;
-import io.actormesh.runtime.telemetry.HedgeSnapshot;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +59,7 @@ public final class Hedging {
   }
 
   /** Returns a snapshot of the counters of each operation that was called with hedging enabled. */
-  public List<HedgeSnapshot> stats() {
+  List<HedgeSnapshot> stats() {
     return operations.values().stream().map(HedgedOperation::snapshot).toList();
   }
 

@@ -3,7 +3,8 @@ package io.actormesh.runtime.health;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
-import io.actormesh.runtime.telemetry.VitalsSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
+import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -126,10 +127,28 @@ public final class NodeVitals implements AutoCloseable {
         .toList();
   }
 
-  public VitalsSnapshot snapshot() {
-    Map<String, Long> waitNanosByPool = new TreeMap<>();
-    poolDetectors.forEach(detector -> waitNanosByPool.put(detector.name(), detector.waitedNanos()));
-    return new VitalsSnapshot(pauseDetector.pausedNanos(), waitNanosByPool);
+  /** Writes the metrics of pauses, thread pools and stuck handlers. */
+  public void writeMetrics(MetricWriter out) {
+    out.counter(
+        "mesh_node_stood_still_seconds",
+        "Time for which the JVM has been paused, in seconds.",
+        pauseDetector.pausedNanos() / 1e9);
+    Map<String, Double> waits = new TreeMap<>();
+    poolDetectors.forEach(detector -> waits.put(detector.name(), detector.waitedNanos() / 1e9));
+    out.gauges(
+        "mesh_node_threads_busy_seconds",
+        "Time for which a thread pool has been too busy to start a new task, in seconds.",
+        "threads",
+        waits);
+    // Keys and stacks are omitted, because metrics are served without authentication.
+    for (StuckHandlerCount count : stuckHandlers.counts()) {
+      out.with("service", count.service())
+          .with("operation", count.operation())
+          .gauge(
+              "mesh_handlers_stuck",
+              "Handlers that have run for longer than their timeout, and for at least 5 s.",
+              count.handlers());
+    }
   }
 
   private long totalGcNanos() {

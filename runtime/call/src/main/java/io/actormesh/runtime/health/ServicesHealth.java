@@ -1,7 +1,7 @@
 package io.actormesh.runtime.health;
 
 import io.actormesh.runtime.policy.ServicePolicy;
-import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,18 +125,22 @@ public final class ServicesHealth implements AutoCloseable {
         .toList();
   }
 
-  /** Returns the status of every health check of the hosted services. */
-  public List<HealthCheckSnapshot> snapshot() {
-    return services.entrySet().stream()
-        .filter(entry -> entry.getValue().running())
-        .flatMap(
-            entry ->
-                entry.getValue().checks().stream().map(check -> snapshot(entry.getKey(), check)))
-        .toList();
+  /** Writes the status of every health check of the hosted services. */
+  public void writeMetrics(MetricWriter out) {
+    services.forEach(
+        (name, service) -> {
+          if (service.running()) {
+            service.checks().forEach(check -> writeMetrics(check, out.with("service", name)));
+          }
+        });
   }
 
-  private static HealthCheckSnapshot snapshot(String service, RepeatedCheck check) {
-    return new HealthCheckSnapshot(service, check.name(), check.assessment().healthy());
+  private static void writeMetrics(RepeatedCheck check, MetricWriter out) {
+    out.with("check", check.name())
+        .gauge(
+            "mesh_health_check_passing",
+            "Whether a health check of a service is passing (1) or not (0).",
+            check.assessment().healthy());
   }
 
   /** Stops all checks. */

@@ -7,7 +7,6 @@ import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
-import io.actormesh.runtime.telemetry.HedgeSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

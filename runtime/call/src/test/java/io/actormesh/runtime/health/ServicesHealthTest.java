@@ -3,7 +3,7 @@ package io.actormesh.runtime.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.policy.ServicePolicy;
-import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
+import io.actormesh.runtime.telemetry.Metered;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,8 +44,9 @@ class ServicesHealthTest {
     assertThat(health.failureReason("orders")).isEmpty();
     assertThat(changes).containsExactly("orders");
     assertThat(health.firstResults()).isCompleted();
-    assertThat(health.snapshot())
-        .containsExactly(new HealthCheckSnapshot("orders", "database", true));
+    assertThat(((Metered) health::writeMetrics).samples())
+        .extracting(sample -> sample.labels() + " " + sample.value())
+        .containsExactly("{check=database, service=orders} 1.0");
 
     health.start("greeter");
     assertThat(health.failureReason("greeter")).isEmpty();
@@ -120,7 +121,7 @@ class ServicesHealthTest {
     health.stop("orders");
     time.advance(Duration.ofMinutes(1));
     assertThat(checkTimes).hasSize(1);
-    assertThat(health.snapshot()).isEmpty();
+    assertThat(((Metered) health::writeMetrics).samples()).isEmpty();
   }
 
   private void restartWith(HealthCheck next) {

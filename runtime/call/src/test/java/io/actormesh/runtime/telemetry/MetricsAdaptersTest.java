@@ -96,13 +96,16 @@ class MetricsAdaptersTest {
     links.onCallerConnected("127.0.0.1:1");
     links.onCallerDisconnected("127.0.0.1:1", "closed");
     links.onDropped(Drop.LATE_REPLY);
-    assertThat(metrics.traffic().snapshot().receivedBytes()).isEqualTo(100);
-    assertThat(metrics.traffic().snapshot().receivedFrames()).isEqualTo(2);
-    assertThat(metrics.traffic().snapshot().sentBytes()).isEqualTo(300);
-    assertThat(metrics.traffic().snapshot().sentFrames()).isEqualTo(4);
-    assertThat(metrics.traffic().snapshot().callerConnects()).isEqualTo(1);
-    assertThat(metrics.traffic().snapshot().callerDisconnects()).isEqualTo(1);
-    assertThat(metrics.traffic().snapshot().drops()).isEqualTo(Map.of("LATE_REPLY", 1L));
+    assertThat(metrics.samples())
+        .extracting(sample -> sample.name() + sample.labels() + " " + sample.value())
+        .contains(
+            "mesh_link_received_bytes{} 100.0",
+            "mesh_link_received_frames{} 2.0",
+            "mesh_link_sent_bytes{} 300.0",
+            "mesh_link_sent_frames{} 4.0",
+            "mesh_link_caller_connects{} 1.0",
+            "mesh_link_caller_disconnects{} 1.0",
+            "mesh_link_dropped{reason=LATE_REPLY} 1.0");
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.actormesh.runtime.durable;
 
 import io.actormesh.runtime.reminder.ReminderSender;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.PersistenceStats;
-import io.actormesh.runtime.telemetry.StateSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,14 +167,26 @@ public final class StateHealth {
     return warnings;
   }
 
-  public StateSnapshot snapshot() {
-    return new StateSnapshot(services.get(), database().map(this::snapshot), overdue);
+  /** Writes the metrics of persistent actors, reminders and the database. */
+  public void writeMetrics(MetricWriter out) {
+    services.get().forEach(service -> service.writeMetrics(out));
+    out.gauges(
+        "mesh_reminders_overdue",
+        "Number of reminders that are more than one minute overdue.",
+        "service",
+        overdue);
+    database().ifPresent(opened -> writeMetrics(opened.pool(), out));
   }
 
-  private StateSnapshot.Database snapshot(StateDatabase opened) {
-    StateDatabase.PoolStats pool = opened.pool();
-    return new StateSnapshot.Database(
-        problem == null,
+  private void writeMetrics(StateDatabase.PoolStats pool, MetricWriter out) {
+    out.gauge(
+        "mesh_state_database_up",
+        "Whether the last health check of the database succeeded (1) or not (0).",
+        problem == null);
+    out.gauges(
+        "mesh_state_connections",
+        "Number of connections in the database pool of persistent actors, by state.",
+        "state",
         Map.of("active", pool.active(), "idle", pool.idle(), "waiting", pool.waiting()));
   }
 }

@@ -68,14 +68,15 @@ final class AdminStart implements AdminPort {
     checks.addWarningSource("consul", registrations::warnings);
     Optional<ServerTls> tls = startTls();
     tls.filter(serverTls -> hasDedicatedCertificate())
-        .ifPresent(serverTls -> checks.addWarningSource("admin-port", serverTls::warnings));
+        .ifPresent(
+            serverTls -> {
+              checks.addWarningSource("admin-port", serverTls::warnings);
+              hooks.certificate("admin port", () -> Optional.of(serverTls.expiry()));
+            });
 
     NodeConditions condition =
-        new NodeConditions(
-            node.metrics(),
-            () -> tls.map(ServerTls::expiry),
-            node.controller()::state,
-            NodeSystem.clock());
+        new NodeConditions(node.metrics(), node.controller()::state, NodeSystem.clock());
+
     StatsCollector peers =
         TelemetryCollector.start(
             node.system(),

@@ -88,12 +88,10 @@ record CallFeature(
     hooks.warnings("limits", limitHolders::warnings);
     hooks.warnings("external", externals::warnings);
     hooks.warnings("remote-clusters", remoteClusters::warnings);
-    hooks.metric(MetricSource.OUTLIERS, () -> outliers.stats(endpoints));
-    hooks.metric(MetricSource.MIRRORS, clients::mirrorCounts);
-    hooks.metric(MetricSource.HEDGES, clients.hedging()::stats);
+    hooks.metrics(out -> outliers.writeMetrics(endpoints, out));
+    hooks.metrics(clients::writeMetrics);
     hooks.metric(MetricSource.QUOTAS, clients::quotaStats);
     hooks.metric(MetricSource.CALLERS, clients::callerStats);
-    hooks.metric(MetricSource.EXTERNAL_SERVICES, clients::externalStats);
   }
 
   private static Map<String, Duration> deadlines(

@@ -10,7 +10,6 @@ import io.actormesh.runtime.events.admin.ConsumerServer;
 import io.actormesh.runtime.events.consumer.NodeConsumers;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.state.ApplicationClock;
-import io.actormesh.runtime.telemetry.MetricSource;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -74,8 +73,7 @@ record ConsumerFeature(
               registry::snapshot,
               ApplicationClock.of(system),
               durable.timers());
-      hooks.metric(MetricSource.CONSUMER_BACKLOGS, metrics::backlogs);
-      hooks.metric(MetricSource.CONSUMER_DELIVERIES, metrics::deliveries);
+      hooks.metrics(metrics::writeMetrics);
       metrics.schedule();
     }
   }

@@ -5,8 +5,7 @@ import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.router.cluster.ServiceRoute;
 import io.actormesh.router.resilience.OutlierDetector;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.telemetry.OutlierSnapshot;
-import java.util.ArrayList;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,20 +44,28 @@ final class EjectedEndpoints {
     changeListener.run();
   }
 
-  /** Returns the ejection statistics of each service that has at least one endpoint. */
-  List<OutlierSnapshot> stats(EndpointDirectory endpoints) {
-    List<OutlierSnapshot> stats = new ArrayList<>();
+  /** Writes the metrics of each service that has at least one endpoint. */
+  void writeMetrics(EndpointDirectory endpoints, MetricWriter node) {
     services.forEach(
         (service, outliers) -> {
           ServiceRoute route = endpoints.displayedRoute(service);
           List<Endpoint> all = route.endpoints().endpoints();
-          int ejected =
-              (int) all.stream().filter(endpoint -> endpoint.ejection().ejected()).count();
           if (!all.isEmpty()) {
-            boolean panic = route.isInPanicMode(ticker.nowNanos());
-            stats.add(new OutlierSnapshot(service, ejected, panic, outliers.ejections()));
+            MetricWriter out = node.with("service", service);
+            out.counters(
+                "mesh_ejections",
+                "Number of endpoint ejections, by cause.",
+                "cause",
+                outliers.ejections());
+            out.gauge(
+                "mesh_ejected",
+                "Number of endpoints that are currently ejected.",
+                all.stream().filter(endpoint -> endpoint.ejection().ejected()).count());
+            out.gauge(
+                "mesh_panic",
+                "Whether ejections are ignored because too many endpoints are failing (1) or not (0).",
+                route.isInPanicMode(ticker.nowNanos()));
           }
         });
-    return stats;
   }
 }

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.telemetry.CallMetrics;
+import io.actormesh.runtime.telemetry.Metered;
 import io.actormesh.runtime.telemetry.MetricSource;
-import io.actormesh.runtime.telemetry.MetricSources;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +45,9 @@ final class FeatureHooks {
   final List<Source<List<String>>> warnings = new ArrayList<>();
   final List<Function<Duration, CompletionStage<Done>>> drains = new ArrayList<>();
   final List<Runnable> removals = new ArrayList<>();
-  private final MetricSources metrics;
+  private final CallMetrics metrics;
 
-  FeatureHooks(StartedParts started, MetricSources metrics) {
+  FeatureHooks(StartedParts started, CallMetrics metrics) {
     this.started = started;
     this.metrics = metrics;
   }
@@ -65,8 +67,18 @@ final class FeatureHooks {
     warnings.add(new Source<>(name, source));
   }
 
+  /** Adds statistics that both the metrics and the admin API show. */
   <T> void metric(MetricSource<T> source, Supplier<T> value) {
-    metrics.register(source, value);
+    metrics.sources().register(source, value);
+  }
+
+  void metrics(Metered component) {
+    metrics.add(component);
+  }
+
+  /** Adds a certificate on which a port depends. */
+  void certificate(String purpose, Supplier<Optional<Instant>> expiry) {
+    metrics.certificates().add(purpose, expiry);
   }
 
   /**

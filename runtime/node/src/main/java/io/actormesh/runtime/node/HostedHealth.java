@@ -5,7 +5,7 @@ import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.ServicesHealth;
 import io.actormesh.runtime.host.Host;
-import io.actormesh.runtime.telemetry.HealthCheckSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -69,8 +69,8 @@ final class HostedHealth implements AutoCloseable {
     return health.unhealthy();
   }
 
-  List<HealthCheckSnapshot> stats() {
-    return health.snapshot();
+  void writeMetrics(MetricWriter out) {
+    health.writeMetrics(out);
   }
 
   /**

@@ -41,8 +41,8 @@ record HostingFeature(
     hooks.warnings("services", hosting.planned()::warnings);
     hooks.warnings(HealthWarning.ACCESS, () -> AccessExemptions.of(plan));
     hooks.metric(MetricSource.INSTANCE_LOADS, () -> HostedServiceStatus.loads(host.status()));
-    hooks.metric(MetricSource.HEALTH_CHECKS, health::stats);
-    hooks.metric(MetricSource.INSTANCE_ATTRIBUTES, () -> directory.instanceAttributes(id));
+    hooks.metrics(health::writeMetrics);
+    hooks.metrics(out -> directory.writeMetrics(id, out));
     hooks.metric(MetricSource.SERVER_LIMITS, host::limitStats);
     // Pekko moves a singleton only when its node leaves, so the node leaves the cluster in this
     // step. It must therefore be the last.

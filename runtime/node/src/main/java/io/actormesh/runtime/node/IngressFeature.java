@@ -5,7 +5,8 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
-import io.actormesh.runtime.telemetry.MetricSource;
+import io.actormesh.runtime.telemetry.HardLimitUsage;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -49,7 +50,21 @@ record IngressFeature(
         .thenAccept(
             ingress -> {
               ports.setIngress(ingress);
-              hooks.metric(MetricSource.INGRESS_LIMITS, ingress::hardLimitUsage);
+              hooks.metrics(
+                  out -> ingress.hardLimitUsage().forEach(usage -> writeMetrics(usage, out)));
+              ingress.authorityExpiries().forEach(hooks::certificate);
             });
+  }
+
+  private static void writeMetrics(HardLimitUsage usage, MetricWriter node) {
+    MetricWriter out = node.with("limit", usage.limit());
+    out.gauge(
+        "mesh_ingress_bound",
+        "Configured value of each fixed limit of the ingress.",
+        usage.value());
+    out.gauge(
+        "mesh_ingress_bound_used",
+        "Current usage of each fixed limit of the ingress.",
+        usage.used());
   }
 }

@@ -2,9 +2,12 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
@@ -18,6 +21,9 @@ interface IngressPort {
   List<String> warnings();
 
   List<HardLimitUsage> hardLimitUsage();
+
+  /** Returns the expiry times of the CAs that verify the calls of remote clusters, by purpose. */
+  Map<String, Supplier<Optional<Instant>>> authorityExpiries();
 
   /** Replaces the routes and the access rules with the ones of another plan. */
   void reload(NodePlan next);

@@ -19,6 +19,7 @@ import io.actormesh.runtime.remote.ExportState;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 
@@ -141,6 +143,11 @@ final class IngressStart {
     @Override
     public List<HardLimitUsage> hardLimitUsage() {
       return ingress.limitUsage();
+    }
+
+    @Override
+    public Map<String, Supplier<Optional<Instant>>> authorityExpiries() {
+      return clusters.map(ClusterIngress::authorityExpiries).orElse(Map.of());
     }
 
     @Override

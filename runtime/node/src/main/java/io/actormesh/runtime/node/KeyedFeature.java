@@ -6,7 +6,6 @@ import io.actormesh.runtime.durable.NodePersistence;
 import io.actormesh.runtime.durable.NodeReminders;
 import io.actormesh.runtime.durable.partition.KeyedServices;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
-import io.actormesh.runtime.telemetry.MetricSource;
 
 /** The keyed services and their database. */
 record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements Feature {
@@ -27,7 +26,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
     hooks.warnings("handoff", keyed::warnings);
-    hooks.metric(MetricSource.STATE, persistence.health()::snapshot);
+    hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);
   }
 }

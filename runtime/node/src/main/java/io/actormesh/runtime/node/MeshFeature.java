@@ -13,8 +13,6 @@ import io.actormesh.runtime.health.NodeVitals;
 import io.actormesh.runtime.http.TlsSettings;
 import io.actormesh.runtime.link.NettyLinkTransport;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
-import io.actormesh.runtime.telemetry.CertificateSnapshot;
-import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.time.InstantSource;
 import java.util.List;
@@ -69,8 +67,7 @@ record MeshFeature(
     hooks.warnings("node", () -> deploymentWarnings);
     hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
-    hooks.metric(MetricSource.VITALS, vitals::snapshot);
-    hooks.metric(MetricSource.STUCK_HANDLERS, vitals.stuckHandlers()::counts);
+    hooks.metrics(vitals::writeMetrics);
     tls.ifPresent(enabled -> watch(enabled.credentials(), hooks));
   }
 
@@ -78,13 +75,22 @@ record MeshFeature(
     hooks.warnings("cluster-tls", credentials::warnings);
     hooks.warnings("cluster-tls", transport::warnings);
     hooks.warnings("cluster-tls", authorization::warnings);
-    hooks.metric(
-        MetricSource.CLUSTER_CERTIFICATE,
-        () ->
-            Optional.of(
-                new CertificateSnapshot(
-                    credentials.current().expiry().orElseThrow(),
-                    credentials.reloads(),
-                    credentials.isStale())));
+    hooks.certificate("cluster and link", () -> credentials.current().expiry());
+    hooks.certificate("cluster CA", () -> credentials.current().authorityExpiry());
+    hooks.metrics(
+        out -> {
+          out.gauge(
+              "mesh_cluster_certificate_expiry_seconds",
+              "Expiry time of the cluster certificate, in seconds since the Unix epoch.",
+              credentials.current().expiry().orElseThrow().getEpochSecond());
+          out.gauge(
+              "mesh_cluster_certificate_stale",
+              "Whether the certificate files have changed but could not be loaded (1) or not (0).",
+              credentials.isStale());
+          out.counter(
+              "mesh_cluster_certificate_reloads",
+              "Number of times the cluster certificate has been reloaded.",
+              credentials.reloads());
+        });
   }
 }

@@ -19,7 +19,7 @@ final class NodeAssembly {
    */
   NodeAssembly(NodePlan plan, StartedParts started) {
     this.parts = new NodeParts(plan, started);
-    this.hooks = new FeatureHooks(started, parts.metrics().sources());
+    this.hooks = new FeatureHooks(started, parts.metrics());
     Feature.all(parts).forEach(feature -> feature.install(hooks));
     plan.container()
         .ifPresent(container -> hooks.readiness("application", container::notReadyReason));

@@ -2,15 +2,16 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.InstanceEntry;
 import io.actormesh.membership.NodeDescriptor;
+import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.membership.Subscription;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.cluster.EndpointDirectory;
-import io.actormesh.runtime.telemetry.InstanceAttributes;
-import java.util.ArrayList;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,34 +55,35 @@ public final class ServiceDirectory {
     return registry.subscribe(snapshot -> listener.accept(lookup(service)));
   }
 
-  /** Returns the zone, version and labels of each instance on a node. */
-  List<InstanceAttributes> instanceAttributes(NodeId node) {
-    List<InstanceAttributes> attributes = new ArrayList<>();
-    registry
-        .snapshot()
-        .entry(node)
-        .ifPresent(
-            entry ->
-                entry
-                    .services()
-                    .values()
-                    .forEach(
-                        service ->
-                            service
-                                .instances()
-                                .forEach(
-                                    instance ->
-                                        attributes.add(
-                                            instanceAttributes(entry.node(), service, instance)))));
-    return attributes;
+  /** Writes the zone, version and labels of each instance on a node. */
+  void writeMetrics(NodeId node, MetricWriter out) {
+    for (NodeEntry entry : registry.snapshot().entry(node).stream().toList()) {
+      for (ServiceEntry service : entry.services().values()) {
+        service
+            .instances()
+            .forEach(
+                instance ->
+                    writeMetrics(entry.node(), instance, out.with("service", service.service())));
+      }
+    }
   }
 
-  private static InstanceAttributes instanceAttributes(
-      NodeDescriptor node, ServiceEntry service, InstanceEntry instance) {
+  private static void writeMetrics(
+      NodeDescriptor node, InstanceEntry instance, MetricWriter service) {
     Map<String, String> labels = new TreeMap<>(node.labels());
     labels.putAll(instance.labels());
-    return new InstanceAttributes(
-        service.service(), node.name() + "/" + instance.id(), node.zone(), node.version(), labels);
+    MetricWriter out = service;
+    for (Map.Entry<String, String> label : labels.entrySet()) {
+      // The prefix prevents collisions with the built-in labels and with reserved names.
+      String name = label.getKey().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
+      out = out.with("label_" + name, label.getValue());
+    }
+    out.with("endpoint", node.name() + "/" + instance.id())
+        .with("zone", node.zone())
+        .with("version", node.version())
+        .info(
+            "mesh_endpoint",
+            "Version, zone and labels of each hosted instance. The value is always 1.");
   }
 
   private static ServiceEndpoint describe(String service, Endpoint endpoint) {

@@ -2,8 +2,7 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
-import io.actormesh.runtime.telemetry.MetricSource;
-import io.actormesh.runtime.telemetry.StreamQuotaSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.throttle.quota.QuotaNode;
 import io.actormesh.throttle.quota.StreamQuota;
 
@@ -18,17 +17,24 @@ record StreamQuotaFeature(Membership membership, QuotaNode quotas, StreamThrottl
     hooks.warnings(
         "limits",
         () -> quotas.streamQuotas().stream().flatMap(quota -> quota.warnings().stream()).toList());
-    hooks.metric(
-        MetricSource.STREAM_QUOTAS,
-        () -> quotas.streamQuotas().stream().map(StreamQuotaFeature::snapshot).toList());
+    hooks.metrics(out -> quotas.streamQuotas().forEach(quota -> writeMetrics(quota, out)));
   }
 
-  private static StreamQuotaSnapshot snapshot(StreamQuota quota) {
-    return new StreamQuotaSnapshot(
-        quota.name(),
-        quota.clusterPerSecond(),
-        quota.sharePerSecond(),
-        quota.granted(),
+  private static void writeMetrics(StreamQuota quota, MetricWriter node) {
+    MetricWriter out = node.with("limit", quota.name());
+    out.gauge(
+        "mesh_stream_quota_rate",
+        "Cluster-wide limit in effect, in permits per second.",
+        quota.clusterPerSecond());
+    out.gauge(
+        "mesh_stream_quota_share",
+        "Share of the quota allocated to this node, in permits per second.",
+        quota.sharePerSecond());
+    out.counter(
+        "mesh_stream_quota_permits", "Number of permits granted on this node.", quota.granted());
+    out.gauge(
+        "mesh_stream_quota_conflict",
+        "1 while another node declares a different rate or burst.",
         !quota.warnings().isEmpty());
   }
 }

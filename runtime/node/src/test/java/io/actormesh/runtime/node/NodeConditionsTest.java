@@ -7,8 +7,6 @@ import io.actormesh.runtime.controller.PolicyRevision;
 import io.actormesh.runtime.controller.PolicyState;
 import io.actormesh.runtime.controller.StoredPolicy;
 import io.actormesh.runtime.telemetry.CallMetrics;
-import io.actormesh.runtime.telemetry.CertificateSnapshot;
-import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.test.VirtualTime;
 import java.time.Instant;
@@ -27,32 +25,14 @@ class NodeConditionsTest {
   private final CallMetrics metrics =
       new CallMetrics(new VirtualTime(), TelemetrySettings.DEFAULTS);
 
-  private Optional<Instant> adminExpiry = Optional.empty();
-
   @Test
-  void reportsClusterCertificateExpiry() {
-    assertThat(condition().certificates()).isEmpty();
+  void reportsCertificatesThatExpireAtTheSameTime() {
+    metrics.certificates().add("cluster CA", () -> Optional.of(EXPIRY));
+    metrics.certificates().add("admin port", () -> Optional.of(EXPIRY));
 
-    metrics
-        .sources()
-        .register(
-            MetricSource.CLUSTER_CERTIFICATE,
-            () -> Optional.of(new CertificateSnapshot(EXPIRY, 0, false)));
     assertThat(condition().certificates())
-        .isEqualTo(Map.of("cluster and link", EXPIRY.toEpochMilli()));
-  }
-
-  @Test
-  void reportsAdminCertificateUnlessSharedWithIngress() {
-    adminExpiry = Optional.of(EXPIRY);
-    assertThat(condition().certificates()).isEqualTo(Map.of("admin port", EXPIRY.toEpochMilli()));
-
-    metrics
-        .sources()
-        .register(
-            MetricSource.INGRESS_CERTIFICATE,
-            () -> Optional.of(new CertificateSnapshot(EXPIRY, 0, false)));
-    assertThat(condition().certificates()).isEqualTo(Map.of("ingress", EXPIRY.toEpochMilli()));
+        .isEqualTo(
+            Map.of("cluster CA", EXPIRY.toEpochMilli(), "admin port", EXPIRY.toEpochMilli()));
   }
 
   @Test
@@ -79,7 +59,6 @@ class NodeConditionsTest {
         new StoredPolicy("greeter", List.of(new PolicyRevision(4, "{}", "ann", 1)));
     PolicyState state =
         new PolicyState(Map.of("greeter", policy), Map.of("greeter", List.of("no")));
-    return new NodeConditions(metrics, () -> adminExpiry, () -> state, InstantSource.fixed(NOW))
-        .snapshot();
+    return new NodeConditions(metrics, () -> state, InstantSource.fixed(NOW)).snapshot();
   }
 }

@@ -35,4 +35,18 @@ public final class AccessStats {
     return counts.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().sum()));
   }
+
+  void writeMetrics(MetricWriter out) {
+    sums()
+        .forEach(
+            (denied, count) ->
+                out.with("service", denied.service())
+                    .with("operation", denied.operation())
+                    .with("caller", denied.caller())
+                    .with("dry_run", denied.dryRun())
+                    .counter(
+                        "mesh_access_denied",
+                        "Number of calls denied by the access rules of a policy.",
+                        count));
+  }
 }

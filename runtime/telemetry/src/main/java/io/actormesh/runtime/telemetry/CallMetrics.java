@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.memory.MemoryUsage;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The node must call {@link #tick} about once per second to keep the recent rates and latencies
  * up to date, and {@link #sweep} every few seconds to evict unused counters.
  */
-public final class CallMetrics {
+public final class CallMetrics implements Metered {
 
   /** The endpoint label of calls that failed before an endpoint was selected. */
   public static final String NO_ENDPOINT = "none";
@@ -60,7 +59,8 @@ public final class CallMetrics {
   private final IdempotencyStats idempotency = new IdempotencyStats();
   private final ReasonCounters ingressLimited = new ReasonCounters();
   private final Map<String, ReasonCounters> failedCalls = new ConcurrentHashMap<>();
-  private final List<Supplier<MemoryUsage>> memoryBudgets = new CopyOnWriteArrayList<>();
+  private final List<Metered> components = new CopyOnWriteArrayList<>();
+  private final CertificateExpiries certificates = new CertificateExpiries();
   private final MetricSources sources = new MetricSources();
 
   /** Creates a registry in which all counters are zero. */
@@ -171,11 +171,6 @@ public final class CallMetrics {
     ingressRejections.count(reason);
   }
 
-  /** Returns the number of requests that were rejected because of their credentials, by reason. */
-  public Map<String, Long> ingressRejections() {
-    return ingressRejections.sums();
-  }
-
   /**
    * Records that a request was rejected because it exceeded an ingress limit.
    *
@@ -205,11 +200,6 @@ public final class CallMetrics {
     ingressAborts.count(reason);
   }
 
-  /** Returns the number of connections that the ingress has aborted, by reason. */
-  public Map<String, Long> ingressAborts() {
-    return ingressAborts.sums();
-  }
-
   public IdempotencyStats idempotency() {
     return idempotency;
   }
@@ -219,11 +209,6 @@ public final class CallMetrics {
    */
   public OutputStats output(String name) {
     return outputs.computeIfAbsent(name, OutputStats::new);
-  }
-
-  /** Returns the counters of all outputs. */
-  public Collection<OutputStats> outputs() {
-    return outputs.values();
   }
 
   /** Returns a snapshot of every edge. */
@@ -247,13 +232,6 @@ public final class CallMetrics {
     List<LinkStats> all = new ArrayList<>(links.all());
     addIf(links.size() >= settings.maxEdges(), otherLink, all);
     return all.stream().map(LinkStats::snapshot).toList();
-  }
-
-  /** Returns a snapshot of every ingress route. */
-  public List<IngressSnapshot> routes() {
-    List<IngressStats> all = new ArrayList<>(routes.all());
-    addIf(routes.size() >= MAX_ROUTES, otherRoute, all);
-    return all.stream().map(IngressStats::snapshot).toList();
   }
 
   /**
@@ -328,15 +306,89 @@ public final class CallMetrics {
 
   /** Registers a memory budget of the node. */
   public void addMemoryBudget(Supplier<MemoryUsage> source) {
-    memoryBudgets.add(source);
-  }
-
-  /** Returns the current usage of each memory budget. */
-  public List<MemoryUsage> memoryBudgets() {
-    return memoryBudgets.stream().map(Supplier::get).toList();
+    add(out -> writeMetrics(source.get(), out));
   }
 
   public LimitHolders limitHolders() {
     return limitHolders;
+  }
+
+  public CertificateExpiries certificates() {
+    return certificates;
+  }
+
+  /** Registers a component that declares its own metrics. */
+  public void add(Metered component) {
+    components.add(component);
+  }
+
+  @Override
+  public void writeMetrics(MetricWriter out) {
+    List<EdgeSnapshot> allEdges = edges();
+    allEdges.forEach(edge -> edge.writeMetrics(out));
+    out.gauge(
+        "mesh_edges",
+        "Number of tracked edges (combinations of caller, operation and endpoint).",
+        allEdges.size());
+    out.counter(
+        "mesh_edges_folded",
+        "Number of times that an edge was not tracked because the edge limit was reached.",
+        edgeOverflows);
+    instances().forEach(instance -> instance.writeMetrics(out));
+    out.counters(
+        "mesh_host_refused",
+        "Number of calls rejected before an instance was selected, by reason.",
+        "reason",
+        hostRejections());
+    links().forEach(link -> link.writeMetrics(out));
+    sources.read(MetricSource.CALLERS).forEach(limits -> limits.writeMetrics(out));
+    sources.read(MetricSource.SERVER_LIMITS).forEach(limits -> limits.writeMetrics(out));
+    sources.read(MetricSource.QUOTAS).forEach(quota -> quota.writeMetrics(out));
+    outputs.values().forEach(output -> output.writeMetrics(out));
+    traffic.writeMetrics(out);
+    access.writeMetrics(out);
+    limitHolders.writeMetrics(out);
+    idempotency.writeMetrics(out);
+    certificates.writeMetrics(out);
+    writeIngressMetrics(out);
+    components.forEach(component -> component.writeMetrics(out));
+  }
+
+  private void writeIngressMetrics(MetricWriter out) {
+    List<IngressStats> all = new ArrayList<>(routes.all());
+    addIf(routes.size() >= MAX_ROUTES, otherRoute, all);
+    all.forEach(route -> route.writeMetrics(out));
+    out.counters(
+        "mesh_ingress_limited",
+        "Number of requests rejected by an ingress limit, by failure code.",
+        "code",
+        ingressLimited());
+    out.counters(
+        "mesh_ingress_rejections",
+        "Number of requests rejected because of their credentials, by reason.",
+        "reason",
+        ingressRejections.sums());
+    out.counters(
+        "mesh_ingress_connections_cut",
+        "Number of connections aborted by the ingress, by reason.",
+        "reason",
+        ingressAborts.sums());
+  }
+
+  private static void writeMetrics(MemoryUsage usage, MetricWriter node) {
+    MetricWriter out = node.with("budget", usage.budget());
+    out.gauge("mesh_memory_budget_bytes", "Size of the memory budget, in bytes.", usage.limit());
+    out.gauge(
+        "mesh_memory_budget_used_bytes",
+        "Current usage of the memory budget, in bytes.",
+        usage.used());
+    out.gauge(
+        "mesh_memory_budget_peak_bytes",
+        "Peak usage of the memory budget since startup, in bytes.",
+        usage.peak());
+    out.counter(
+        "mesh_memory_budget_exceeded",
+        "Number of rejections and evictions caused by an exhausted memory budget.",
+        usage.exceeded());
   }
 }

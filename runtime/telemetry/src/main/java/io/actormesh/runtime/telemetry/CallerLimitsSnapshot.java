@@ -18,4 +18,15 @@ public record CallerLimitsSnapshot(
   public CallerLimitsSnapshot {
     limits = List.copyOf(limits);
   }
+
+  void writeMetrics(MetricWriter node) {
+    MetricWriter out = node.with("service", service);
+    out.gauge("mesh_calls_waiting", "Number of calls waiting for an endpoint.", waiting);
+    out.counter("mesh_retries", "Number of retries charged to the retry budget.", retries);
+    out.counter(
+        "mesh_retries_refused",
+        "Number of retries skipped because the retry budget was exhausted.",
+        retriesRejected);
+    limits.forEach(limit -> limit.writeCallerMetrics(out));
+  }
 }

@@ -10,4 +10,21 @@ import java.time.Instant;
  * @param stale whether the files have changed but could not be loaded, so that the previous
  *     certificate is still in use
  */
-public record CertificateSnapshot(Instant expiry, long reloads, boolean stale) {}
+public record CertificateSnapshot(Instant expiry, long reloads, boolean stale) {
+
+  /** Writes the metrics of the ingress's certificate. */
+  public void writeIngressMetrics(MetricWriter out) {
+    out.gauge(
+        "mesh_ingress_certificate_expiry_seconds",
+        "Expiry time of the ingress certificate, in seconds since the Unix epoch.",
+        expiry.getEpochSecond());
+    out.gauge(
+        "mesh_ingress_certificate_stale",
+        "Whether the certificate files have changed but could not be loaded (1) or not (0).",
+        stale);
+    out.counter(
+        "mesh_ingress_certificate_reloads",
+        "Number of times the ingress certificate has been reloaded.",
+        reloads);
+  }
+}

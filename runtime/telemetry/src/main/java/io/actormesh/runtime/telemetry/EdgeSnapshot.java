@@ -2,6 +2,7 @@ package io.actormesh.runtime.telemetry;
 
 import io.actormesh.runtime.failure.FailureCode;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -49,5 +50,38 @@ public record EdgeSnapshot(
   /** Returns the number of calls that have started but not completed. */
   public long inFlight() {
     return Math.max(0, started - calls());
+  }
+
+  void writeMetrics(MetricWriter node) {
+    MetricWriter out =
+        node.with("caller", id.caller())
+            .with("service", id.service())
+            .with("operation", id.operation())
+            .with("endpoint", id.endpoint());
+    Map<String, Long> outcomes = new HashMap<>(Map.of("OK", calls() - failed()));
+    failures.forEach((code, count) -> outcomes.put(code.code(), count));
+    out.counters("mesh_calls", "Number of completed calls, by outcome.", "outcome", outcomes);
+    out.histogram(
+        "mesh_call_duration_seconds",
+        "Duration of calls to an endpoint, including failed calls, in seconds.",
+        latency,
+        latencyNanos / 1e9);
+    out.gauge("mesh_calls_in_flight", "Number of calls in flight.", inFlight());
+    out.counter(
+        "mesh_call_request_bytes", "Total size of encoded requests, in bytes.", requestBytes);
+    out.counter("mesh_call_reply_bytes", "Total size of encoded replies, in bytes.", replyBytes);
+    if (streams.opened() > 0) {
+      out.gauge(
+          "mesh_call_streams_open", "Number of open request and reply streams.", streams.open());
+      out.counters(
+          "mesh_call_streams",
+          "Number of terminated streams, by outcome.",
+          "outcome",
+          streams.ended());
+      out.counter(
+          "mesh_call_stream_elements",
+          "Number of stream elements sent and received.",
+          streams.elements());
+    }
   }
 }

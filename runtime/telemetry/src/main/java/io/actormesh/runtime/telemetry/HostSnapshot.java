@@ -50,4 +50,61 @@ public record HostSnapshot(
   public long started() {
     return queueWait.count();
   }
+
+  void writeMetrics(MetricWriter node) {
+    // Prometheus sets the label "instance" itself, and would rename ours.
+    MetricWriter out = node.with("service", load.service()).with("instance_id", load.instance());
+    load.writeMetrics(out);
+    out.counter("mesh_instance_started", "Number of calls started.", started());
+    out.histogram(
+        "mesh_instance_queue_wait_seconds",
+        "Time spent in the queue by started calls, in seconds.",
+        queueWait,
+        queueWaitNanos / 1e9);
+    out.histogram(
+        "mesh_instance_service_time_seconds",
+        "Time spent processing calls, in seconds.",
+        serviceTime,
+        serviceTimeNanos / 1e9);
+    out.counter(
+        "mesh_instance_errors",
+        "Number of calls that completed with an application error.",
+        errors);
+    out.counter(
+        "mesh_instance_restarts",
+        "Number of times the instance was restarted after a failure.",
+        restarts);
+    rejected.forEach(
+        (priority, counts) ->
+            out.with("priority", priority.name())
+                .counters(
+                    "mesh_instance_refused",
+                    "Number of calls that were rejected or failed without a reply, by reason.",
+                    "reason",
+                    counts));
+    shadowRejected.forEach(
+        (priority, counts) ->
+            out.with("priority", priority.name())
+                .counters(
+                    "mesh_instance_spared",
+                    "Number of calls that a limit would have rejected but shadow mode admitted.",
+                    "reason",
+                    counts));
+    out.counters(
+        "mesh_instance_dropped",
+        "Number of dropped replies and one-way calls, by reason.",
+        "reason",
+        drops);
+    out.gauge(
+        "mesh_instance_streams_open", "Number of open request and reply streams.", streams.open());
+    out.counters(
+        "mesh_instance_streams",
+        "Number of terminated streams, by outcome.",
+        "outcome",
+        streams.ended());
+    out.counter(
+        "mesh_instance_stream_elements",
+        "Number of stream elements sent and received.",
+        streams.elements());
+  }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -84,5 +85,27 @@ public final class IdempotencyStats {
   /** Returns the number of ignored keys by ingress route. */
   public Map<String, Long> ignoredKeys() {
     return ignoredKeys.sums();
+  }
+
+  void writeMetrics(MetricWriter node) {
+    for (Counters each : operations()) {
+      MetricWriter out = node.with("service", each.service()).with("operation", each.operation());
+      for (Result result : Result.values()) {
+        out.with("result", result.name().toLowerCase(Locale.ROOT))
+            .counter(
+                "mesh_deduplicated_calls",
+                "Number of served calls to deduplicated operations, by result.",
+                each.count(result));
+      }
+      out.counter(
+          "mesh_deduplicated_replies_unstored",
+          "Number of first replies that could not be stored for repeated calls.",
+          each.unstoredReplies());
+    }
+    node.counters(
+        "mesh_ingress_idempotency_keys_ignored",
+        "Number of requests with an idempotency key whose operation is not deduplicated.",
+        "route",
+        ignoredKeys());
   }
 }

@@ -45,12 +45,24 @@ public final class IngressStats {
     return streams;
   }
 
-  /** Returns a snapshot of the counters. */
-  public IngressSnapshot snapshot() {
+  void writeMetrics(MetricWriter node) {
+    MetricWriter out = node.with("route", route);
     LatencyDistribution latency = durations.distribution();
-    long inFlight = Math.max(0, received.sum() - latency.count());
-    return new IngressSnapshot(
-        route, inFlight, statuses(), latency, durations.sumNanos(), streams.snapshot());
+    out.counters(
+        "mesh_ingress_requests",
+        "Number of completed requests, by route and HTTP status code.",
+        "status",
+        statuses());
+    out.gauge(
+        "mesh_ingress_requests_in_flight",
+        "Number of requests in flight.",
+        Math.max(0, received.sum() - latency.count()));
+    out.histogram(
+        "mesh_ingress_request_duration_seconds",
+        "Time from receiving a request to sending its response, in seconds.",
+        latency,
+        durations.sumNanos() / 1e9);
+    streams.writeMetrics(out);
   }
 
   private Map<Integer, Long> statuses() {

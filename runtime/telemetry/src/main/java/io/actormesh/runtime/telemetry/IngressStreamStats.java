@@ -3,6 +3,7 @@ package io.actormesh.runtime.telemetry;
 import static java.util.Objects.requireNonNull;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -39,19 +40,24 @@ public final class IngressStreamStats {
     requireNonNull(ended.get(outcome)).increment();
   }
 
-  /** Returns a snapshot of the counters. */
-  public IngressStreamSnapshot snapshot() {
-    Map<StreamEnd, Long> ends = new EnumMap<>(StreamEnd.class);
-    long totalEnded = 0;
-    for (Map.Entry<StreamEnd, LongAdder> end : ended.entrySet()) {
-      long count = end.getValue().sum();
-      totalEnded += count;
-      if (count != 0) {
-        ends.put(end.getKey(), count);
-      }
-    }
+  void writeMetrics(MetricWriter out) {
+    Map<String, Long> ends = new HashMap<>();
+    ended.forEach((outcome, count) -> ends.put(outcome.label(), count.sum()));
+    ends.values().removeIf(count -> count == 0);
     long totalOpened = opened.sum();
-    return new IngressStreamSnapshot(
-        totalOpened, Math.max(0, totalOpened - totalEnded), sent.sum(), received.sum(), ends);
+    if (totalOpened > 0) {
+      long totalEnded = ends.values().stream().mapToLong(Long::longValue).sum();
+      out.gauge(
+          "mesh_ingress_streams_open",
+          "Number of open streams.",
+          Math.max(0, totalOpened - totalEnded));
+      out.counters(
+          "mesh_ingress_streams", "Number of terminated streams, by outcome.", "outcome", ends);
+      out.counters(
+          "mesh_ingress_stream_elements",
+          "Number of stream elements, by direction.",
+          "direction",
+          Map.of("out", sent, "in", received));
+    }
   }
 }

@@ -44,4 +44,42 @@ public record InstanceLoad(
   InstanceId id() {
     return new InstanceId(service, instance);
   }
+
+  void writeMetrics(MetricWriter out) {
+    out.gauge("mesh_instance_queued", "Number of calls in the instance's queue.", queued);
+    out.gauge(
+        "mesh_instance_queue_age_seconds",
+        "Age of the oldest queued call, in seconds.",
+        queueAgeNanos / 1e9);
+    out.gauge(
+        "mesh_instance_in_progress",
+        "Number of calls that have started but not completed.",
+        inProgress);
+    out.gauge(
+        "mesh_instance_overload_level",
+        "Number of priority sublevels (out of 512) that callers should shed.",
+        overloadLevel);
+    out.gauges(
+        "mesh_instance_limit",
+        "Current maximum number of queued and running calls. Absent while no limit is in effect.",
+        "priority",
+        limits);
+    if (actors > 0) {
+      out.gauge(
+          "mesh_instance_actors",
+          "Number of entities of a keyed service that are in memory.",
+          actors);
+    }
+    for (HardLimitUsage bound : bounds) {
+      MetricWriter limit = out.with("limit", bound.limit());
+      limit.gauge(
+          "mesh_instance_bound",
+          "Configured value of each fixed limit of the instance.",
+          bound.value());
+      limit.gauge(
+          "mesh_instance_bound_used",
+          "Current usage of each fixed limit of the instance.",
+          bound.used());
+    }
+  }
 }

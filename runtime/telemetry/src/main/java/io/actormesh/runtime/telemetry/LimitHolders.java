@@ -84,4 +84,17 @@ public final class LimitHolders {
         .replaceFirst("(?s)rejecting work, and key '.*' of ", "rejecting work, and one key of ")
         .replaceFirst("(?s)( frees its key\\.) Keys: '.*", "$1");
   }
+
+  void writeMetrics(MetricWriter out) {
+    for (LimitHolder holder : recent()) {
+      out.with("limit", holder.limit())
+          .with("service", holder.service())
+          .with("operation", holder.operation())
+          .with("key", holder.key())
+          .gauge(
+              "mesh_limit_held",
+              "Amount that the largest holder held of a limit that rejected work in the last minute.",
+              holder.held());
+    }
+  }
 }

@@ -33,4 +33,43 @@ public record LimitSnapshot(
     copy.putAll(counts);
     return copy;
   }
+
+  /** Writes the metrics of a client-side limit. */
+  public void writeCallerMetrics(MetricWriter service) {
+    MetricWriter out = service.with("limit", limit);
+    out.gauge("mesh_caller_limit", "Current value of a client-side limit.", value);
+    out.gauge(
+        "mesh_caller_in_flight",
+        "Number of calls in flight, as tracked by a client-side limit.",
+        inFlight);
+    out.counters(
+        "mesh_caller_refused",
+        "Number of calls rejected by a client-side limit before they were sent.",
+        "priority",
+        refused);
+    out.counters(
+        "mesh_caller_spared",
+        "Number of calls that a client-side limit would have rejected but shadow mode allowed.",
+        "priority",
+        spared);
+  }
+
+  void writeServerMetrics(MetricWriter service) {
+    MetricWriter out = service.with("limit", limit);
+    out.gauge("mesh_served_limit", "Current value of a server-side limit.", value);
+    out.gauge(
+        "mesh_served_in_flight",
+        "Number of calls in flight, as tracked by a server-side limit.",
+        inFlight);
+    out.counters(
+        "mesh_served_refused",
+        "Number of calls rejected by a server-side limit.",
+        "priority",
+        refused);
+    out.counters(
+        "mesh_served_spared",
+        "Number of calls that a server-side limit would have rejected but shadow mode admitted.",
+        "priority",
+        spared);
+  }
 }

@@ -18,4 +18,20 @@ public record LinkSnapshot(
   public LinkSnapshot {
     states = List.copyOf(states);
   }
+
+  void writeMetrics(MetricWriter node) {
+    MetricWriter out = node.with("peer", peer);
+    for (String each : states) {
+      out.with("state", each)
+          .gauge(
+              "mesh_link_state",
+              "State of the link to a peer: 1 for the current state and 0 for all others.",
+              each.equals(state));
+    }
+    out.counter("mesh_link_connects", "Number of connections established to a peer.", connects);
+    out.counter(
+        "mesh_link_disconnects",
+        "Number of connections to a peer that failed, were lost or were closed.",
+        disconnects);
+  }
 }

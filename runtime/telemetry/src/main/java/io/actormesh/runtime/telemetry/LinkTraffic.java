@@ -58,17 +58,27 @@ public final class LinkTraffic {
     drops.count(reason);
   }
 
-  /** Returns a snapshot of the counters. */
-  public LinkTrafficSnapshot snapshot() {
-    return new LinkTrafficSnapshot(
-        sentFrames.sum(),
-        sentBytes.sum(),
-        receivedFrames.sum(),
-        receivedBytes.sum(),
-        callerConnects.sum(),
-        callerDisconnects.sum(),
-        drops.sums(),
-        sentStreams.snapshot(),
-        receivedStreams.snapshot());
+  void writeMetrics(MetricWriter out) {
+    out.counter("mesh_link_sent_frames", "Number of frames sent to other nodes.", sentFrames);
+    out.counter("mesh_link_sent_bytes", "Number of bytes sent to other nodes.", sentBytes);
+    out.counter(
+        "mesh_link_received_frames", "Number of frames received from other nodes.", receivedFrames);
+    out.counter(
+        "mesh_link_received_bytes", "Number of bytes received from other nodes.", receivedBytes);
+    out.counter(
+        "mesh_link_caller_connects",
+        "Number of inbound connections accepted from other nodes.",
+        callerConnects);
+    out.counter(
+        "mesh_link_caller_disconnects",
+        "Number of inbound connections that were rejected, lost or closed.",
+        callerDisconnects);
+    out.counters(
+        "mesh_link_dropped",
+        "Number of frames and call results dropped by links, by reason.",
+        "reason",
+        drops.sums());
+    sentStreams.writeMetrics(out.with("direction", "sent"));
+    receivedStreams.writeMetrics(out.with("direction", "received"));
   }
 }

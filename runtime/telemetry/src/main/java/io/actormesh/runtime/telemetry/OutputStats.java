@@ -1,5 +1,6 @@
 package io.actormesh.runtime.telemetry;
 
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -46,5 +47,14 @@ public final class OutputStats {
 
   public long failures() {
     return failed.sum();
+  }
+
+  void writeMetrics(MetricWriter out) {
+    out.with("output", name)
+        .counters(
+            "mesh_output_records",
+            "Number of spans and access log lines, by export result.",
+            "result",
+            Map.of("written", written, "dropped", dropped, "failed", failed));
   }
 }

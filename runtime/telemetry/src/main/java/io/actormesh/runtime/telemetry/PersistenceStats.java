@@ -2,6 +2,7 @@ package io.actormesh.runtime.telemetry;
 
 import io.actormesh.runtime.call.Ticker;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the writes and recoveries of a service's persistent actors on this node. Thread-safe. */
@@ -18,10 +19,40 @@ public final class PersistenceStats {
    *
    * @param nanos the total duration of the successful operations
    */
-  public record Totals(long succeeded, long failed, long nanos, boolean recentlyFailed) {}
+  public record Totals(long succeeded, long failed, long nanos, boolean recentlyFailed) {
+
+    private Map<String, Long> byResult() {
+      return Map.of("success", succeeded, "failure", failed);
+    }
+  }
 
   /** A snapshot of the counters of a service. */
-  public record Snapshot(String service, Totals writes, Totals recoveries, boolean recentlySlow) {}
+  public record Snapshot(String service, Totals writes, Totals recoveries, boolean recentlySlow)
+      implements Metered {
+
+    @Override
+    public void writeMetrics(MetricWriter node) {
+      MetricWriter out = node.with("service", service);
+      out.counters(
+          "mesh_state_writes",
+          "Number of writes by persistent actors, by result.",
+          "result",
+          writes.byResult());
+      out.counter(
+          "mesh_state_write_seconds",
+          "Time spent in successful writes, in seconds.",
+          writes.nanos() / 1e9);
+      out.counters(
+          "mesh_state_recoveries",
+          "Number of recoveries of persistent actors, by result.",
+          "result",
+          recoveries.byResult());
+      out.counter(
+          "mesh_state_recovery_seconds",
+          "Time spent in successful recoveries, in seconds.",
+          recoveries.nanos() / 1e9);
+    }
+  }
 
   private final String service;
   private final Ticker ticker;

@@ -25,4 +25,20 @@ public record QuotaSnapshot(
     double share,
     int keys,
     long admitted,
-    long refused) {}
+    long refused) {
+
+  void writeMetrics(MetricWriter node) {
+    MetricWriter out = node.with("service", service).with("limit", name);
+    out.gauge(
+        "mesh_quota_rate",
+        "Cluster-wide limit of the quota for each key, in calls per second.",
+        rate);
+    out.gauge(
+        "mesh_quota_share",
+        "Share of the quota allocated to this node, in calls per second.",
+        share);
+    out.gauge("mesh_quota_keys", "Number of recently active quota keys.", keys);
+    out.counter("mesh_quota_admitted", "Number of calls admitted by the quota.", admitted);
+    out.counter("mesh_quota_refused", "Number of calls that exceeded the quota.", refused);
+  }
+}

@@ -14,4 +14,8 @@ public record ServedLimitsSnapshot(String service, List<LimitSnapshot> limits) {
   public ServedLimitsSnapshot {
     limits = List.copyOf(limits);
   }
+
+  void writeMetrics(MetricWriter node) {
+    limits.forEach(limit -> limit.writeServerMetrics(node.with("service", service)));
+  }
 }

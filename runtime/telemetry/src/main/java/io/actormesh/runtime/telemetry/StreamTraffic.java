@@ -35,8 +35,18 @@ public final class StreamTraffic {
     ends.count(fault == null ? COMPLETED : fault.name());
   }
 
-  /** Returns a snapshot of the counters. */
-  public StreamTrafficSnapshot snapshot() {
-    return new StreamTrafficSnapshot(open.sum(), elements.sum(), bytes.sum(), ends.sums());
+  void writeMetrics(MetricWriter out) {
+    out.gauge(
+        "mesh_link_open_streams",
+        "Number of open streams between this node and other nodes.",
+        open);
+    out.counter(
+        "mesh_link_stream_elements", "Number of stream elements sent or received.", elements);
+    out.counter(
+        "mesh_link_stream_bytes",
+        "Total size of stream elements sent or received, in bytes.",
+        bytes);
+    out.counters(
+        "mesh_link_stream_ends", "Number of terminated streams, by outcome.", "end", ends.sums());
   }
 }

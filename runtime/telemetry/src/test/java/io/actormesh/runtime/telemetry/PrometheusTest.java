@@ -43,9 +43,7 @@ class PrometheusTest {
                 + " 1024.0",
             "mesh_instance_bound_used{instance_id=\"0\",limit=\"throttle.queue\",service=\"stock\"}"
                 + " 3.0",
-            "mesh_ingress_bound{limit=\"ingress.max-in-flight\"} 1024.0",
-            "mesh_ingress_bound_used{limit=\"ingress.max-in-flight\"} 7.0",
-            "mesh_caller_limit{limit=\"throttle.rate\",service=\"billing\"} 100.0");
+            "mesh_caller_limit{limit=\"throttle.rate\",service=\"stock\"} 100.0");
   }
 
   @Test

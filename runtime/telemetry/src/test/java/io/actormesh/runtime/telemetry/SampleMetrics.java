@@ -5,13 +5,12 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.share.LimitHolder;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A factory for metrics in which every metric family has at least one sample. */
+/** A factory for metrics in which every metric family of this module has at least one sample. */
 final class SampleMetrics {
 
   private enum State {
@@ -64,60 +63,16 @@ final class SampleMetrics {
     metrics
         .sources()
         .register(
-            MetricSource.OUTLIERS,
-            () -> List.of(new OutlierSnapshot("stock", 1, false, Map.of("failures", 2L))));
-    metrics
-        .sources()
-        .register(
-            MetricSource.INSTANCE_ATTRIBUTES,
-            () -> List.of(new InstanceAttributes("stock", "n1/0", "eu", "1", Map.of("a/b", "c"))));
-    metrics
-        .sources()
-        .register(MetricSource.MIRRORS, () -> List.of(new MirrorSnapshot("stock", 7, 1, 0, 0)));
-    metrics
-        .sources()
-        .register(
             MetricSource.QUOTAS,
             () -> List.of(new QuotaSnapshot("stock", "all", "", 1000, 100, 250.5, 1, 20, 3)));
     metrics
         .sources()
         .register(
-            MetricSource.STREAM_QUOTAS,
-            () -> List.of(new StreamQuotaSnapshot("partner", 100, 33.3, 20, false)));
-    metrics
-        .sources()
-        .register(
-            MetricSource.STUCK_HANDLERS,
-            () -> List.of(new StuckHandlerCount("carts", "checkout", 1)));
-    metrics
-        .sources()
-        .register(
-            MetricSource.VITALS, () -> new VitalsSnapshot(2_500_000_000L, Map.of("service", 0L)));
-    metrics
-        .sources()
-        .register(
-            MetricSource.HEALTH_CHECKS,
-            () -> List.of(new HealthCheckSnapshot("stock", "database", true)));
-    metrics
-        .sources()
-        .register(
             MetricSource.CALLERS,
             () -> List.of(new CallerLimitsSnapshot("stock", 2, 5, 1, List.of(LIMIT))));
-    metrics
-        .sources()
-        .register(
-            MetricSource.EXTERNAL_SERVICES,
-            () -> List.of(new ExternalLimitsSnapshot("billing", List.of(LIMIT))));
-    HedgeSnapshot hedges =
-        new HedgeSnapshot("stock", "find", 5_000_000, 3, 2, 1, Map.of("budget", 1L));
-    metrics.sources().register(MetricSource.HEDGES, () -> List.of(hedges));
+
     metrics.limitHolders().record(new LimitHolder("throttle.queue", 64, "carts", "add", "c1", 60));
     metrics.addMemoryBudget(() -> new MemoryUsage("request-bodies", 1 << 20, 4096, 8192, 3));
-    metrics
-        .sources()
-        .register(
-            MetricSource.INGRESS_LIMITS,
-            () -> List.of(new HardLimitUsage("ingress.max-in-flight", 1024, 7)));
     metrics
         .sources()
         .register(
@@ -145,33 +100,12 @@ final class SampleMetrics {
     route.streams().recordStart();
     route.streams().recordElements(3, 1);
     route.streams().recordEnd(StreamEnd.COMPLETED);
-    metrics
-        .sources()
-        .register(
-            MetricSource.INGRESS_CERTIFICATE,
-            () -> Optional.of(new CertificateSnapshot(Instant.EPOCH, 2, false)));
-    metrics
-        .sources()
-        .register(
-            MetricSource.CLUSTER_CERTIFICATE,
-            () -> Optional.of(new CertificateSnapshot(Instant.EPOCH, 1, true)));
     PersistenceStats persistence = new PersistenceStats("cart", ticker);
     persistence.written(0, 2_000_000, true);
     persistence.recovered(0, 5_000_000, false);
-    StateSnapshot.Database database = new StateSnapshot.Database(true, Map.of("active", 1));
-    metrics
-        .sources()
-        .register(
-            MetricSource.STATE,
-            () ->
-                new StateSnapshot(
-                    List.of(persistence.snapshot()), Optional.of(database), Map.of("cart", 2L)));
-    DeliveryDelays delays = new DeliveryDelays();
-    delays.record(3);
-    var deliveries = new ConsumerDeliverySnapshot("mail", "cart", 1, 2, 0, 0, delays.snapshot());
-    var backlog = new ConsumerBacklogSnapshot("mail", "cart", 5, Duration.ofSeconds(9), 1, 2);
-    metrics.sources().register(MetricSource.CONSUMER_DELIVERIES, () -> List.of(deliveries));
-    metrics.sources().register(MetricSource.CONSUMER_BACKLOGS, () -> List.of(backlog));
+    metrics.add(persistence.snapshot());
+    metrics.add(new CertificateSnapshot(Instant.EPOCH, 2, false)::writeIngressMetrics);
+    metrics.certificates().add("admin port", () -> Optional.of(Instant.EPOCH));
     return metrics;
   }
 }

@@ -1,10 +1,11 @@
 package io.actormesh.runtime.client.mirror;
 
-import io.actormesh.runtime.telemetry.MirrorSnapshot;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -78,9 +79,13 @@ public final class MirrorStats {
     }
   }
 
-  /** Returns a snapshot of the counters. */
-  public MirrorSnapshot snapshot(String service) {
-    return new MirrorSnapshot(service, same.sum(), different.sum(), failed.sum(), shed.sum());
+  /** Writes the counters. */
+  public void writeMetrics(MetricWriter out) {
+    out.counters(
+        "mesh_mirrored",
+        "Number of mirrored calls, by the result of the comparison with the original call.",
+        "result",
+        Map.of("same", same, "different", different, "failed", failed, "shed", shed));
   }
 
   private void addMismatch(MirroredCall call, List<String> differences) {

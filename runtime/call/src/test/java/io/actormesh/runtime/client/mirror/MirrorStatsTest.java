@@ -2,7 +2,7 @@ package io.actormesh.runtime.client.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.telemetry.MirrorSnapshot;
+import io.actormesh.runtime.telemetry.Metered;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,10 @@ class MirrorStatsTest {
     stats.recordDropped();
     assertThat(stats.tryAcquire()).isTrue();
     assertThat(stats.tryAcquire()).isFalse();
-    assertThat(stats.snapshot("s")).isEqualTo(new MirrorSnapshot("s", 1, 0, 1, 3));
+    Metered metrics = stats::writeMetrics;
+    assertThat(metrics.samples())
+        .extracting(sample -> sample.labels().get("result") + " " + sample.value())
+        .containsOnly("same 1.0", "different 0.0", "failed 1.0", "shed 3.0");
   }
 
   @Test

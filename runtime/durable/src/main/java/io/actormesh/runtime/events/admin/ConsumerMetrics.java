@@ -4,8 +4,8 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.events.ConsumerStatus;
 import io.actormesh.runtime.events.Consumers;
-import io.actormesh.runtime.telemetry.ConsumerBacklogSnapshot;
-import io.actormesh.runtime.telemetry.ConsumerDeliverySnapshot;
+import io.actormesh.runtime.telemetry.Metered;
+import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public final class ConsumerMetrics {
   private final Supplier<RegistrySnapshot> registry;
   private final InstantSource clock;
   private final Timers timers;
-  private volatile List<ConsumerBacklogSnapshot> backlogs = List.of();
+  private volatile List<Metered> backlogs = List.of();
 
   /**
    * Creates the metrics without polling.
@@ -54,25 +54,30 @@ public final class ConsumerMetrics {
     timers.schedule(INTERVAL, this::poll);
   }
 
-  /** Returns the backlogs that this node reports for the whole mesh. */
-  public List<ConsumerBacklogSnapshot> backlogs() {
-    return backlogs;
-  }
-
-  /** Returns the deliveries of the consumers that run on this node. */
-  public List<ConsumerDeliverySnapshot> deliveries() {
-    return consumers.stats().stream()
-        .map(
-            stats ->
-                new ConsumerDeliverySnapshot(
-                    stats.name(),
-                    stats.service(),
-                    stats.delivered(),
-                    stats.failures(),
-                    stats.inFlight(),
-                    stats.bufferedBytes(),
-                    stats.delays()))
-        .toList();
+  /** Writes the deliveries on this node, and the backlogs that it reports for the whole mesh. */
+  public void writeMetrics(MetricWriter node) {
+    backlogs.forEach(backlog -> backlog.writeMetrics(node));
+    for (var stats : consumers.stats()) {
+      MetricWriter out = node.with("consumer", stats.name()).with("service", stats.service());
+      out.counters(
+          "mesh_consumer_deliveries",
+          "Number of event deliveries, by outcome.",
+          "outcome",
+          Map.of("success", stats.delivered(), "failure", stats.failures()));
+      out.histogram(
+          "mesh_consumer_delay_seconds",
+          "Time from the write of an event until the consumer has handled it, in seconds.",
+          stats.delays().distribution(),
+          stats.delays().sumSeconds());
+      out.gauge(
+          "mesh_consumer_in_flight",
+          "Number of keys whose events are being read or handled.",
+          stats.inFlight());
+      out.gauge(
+          "mesh_consumer_buffered_bytes",
+          "Estimated size of the pending events in memory.",
+          stats.bufferedBytes());
+    }
   }
 
   private void poll() {
@@ -104,13 +109,25 @@ public final class ConsumerMetrics {
     return reporter == null || reporter.id().equals(snapshot.self());
   }
 
-  private static ConsumerBacklogSnapshot backlog(ConsumerStatus status, Instant now) {
-    return new ConsumerBacklogSnapshot(
-        status.name(),
-        status.service(),
-        status.pendingEvents(),
-        status.oldestPendingAge(now),
-        status.parkedKeys(),
-        status.runningOn().size());
+  private static Metered backlog(ConsumerStatus status, Instant now) {
+    return node -> {
+      MetricWriter out = node.with("consumer", status.name()).with("service", status.service());
+      out.gauge(
+          "mesh_consumer_pending_events",
+          "Number of pending events in the whole mesh.",
+          status.pendingEvents());
+      out.gauge(
+          "mesh_consumer_oldest_pending_seconds",
+          "Age of the oldest pending event in the whole mesh, in seconds.",
+          status.oldestPendingAge(now).toMillis() / 1e3);
+      out.gauge(
+          "mesh_consumer_failing_keys",
+          "Number of keys in the whole mesh whose first pending event has failed.",
+          status.parkedKeys());
+      out.gauge(
+          "mesh_consumer_nodes",
+          "Number of nodes that run the consumer.",
+          status.runningOn().size());
+    };
   }
 }

@@ -16,14 +16,17 @@ import io.actormesh.runtime.remote.ExportState;
 import io.actormesh.runtime.stream.StreamRunner;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -85,6 +88,11 @@ public final class ClusterIngress implements IngressExtension {
   /** Returns the authorities that the ingress names when it requests a client certificate. */
   public List<X509Certificate> clientAuthorities() {
     return trusted.authorities();
+  }
+
+  /** Returns the expiry times of the CAs of the remote clusters, by purpose. */
+  public Map<String, Supplier<Optional<Instant>>> authorityExpiries() {
+    return trusted.authorityExpiries();
   }
 
   /** Returns warnings about the certificate authorities of the remote clusters. */

@@ -13,13 +13,16 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -75,6 +78,14 @@ final class TrustedClusters {
         .flatMap(trust -> trust.files().current().authorities().stream())
         .distinct()
         .toList();
+  }
+
+  Map<String, Supplier<Optional<Instant>>> authorityExpiries() {
+    return trusted.stream()
+        .collect(
+            Collectors.toMap(
+                trust -> trust.cluster().name() + " client CA",
+                trust -> () -> trust.files().current().authorityExpiry()));
   }
 
   List<String> warnings() {

@@ -5,7 +5,6 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.IngressStats;
-import io.actormesh.runtime.telemetry.MetricSource;
 import io.actormesh.runtime.telemetry.StreamEnd;
 import io.actormesh.throttle.share.LimitHolder;
 import java.util.Optional;
@@ -107,9 +106,8 @@ public interface IngressObserver {
 
       @Override
       public void registerCertificate(Supplier<CertificateSnapshot> source) {
-        metrics
-            .sources()
-            .register(MetricSource.INGRESS_CERTIFICATE, () -> Optional.of(source.get()));
+        metrics.certificates().add("ingress", () -> Optional.of(source.get().expiry()));
+        metrics.add(out -> source.get().writeIngressMetrics(out));
       }
     };
   }
