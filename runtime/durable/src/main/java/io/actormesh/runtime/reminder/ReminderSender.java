@@ -12,6 +12,7 @@ import io.actormesh.runtime.reminder.SendWindow.Lane;
 import io.actormesh.runtime.state.ReminderStore;
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.ScheduledTask;
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,7 +48,6 @@ public final class ReminderSender<C> {
 
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   static final Duration MAX_BACKOFF = Duration.ofHours(1);
-  private static final int MAX_BACKOFF_EXPONENT = 12;
 
   private final ServiceClient<C> client;
   private final ReminderMessages<C> messages;
@@ -293,7 +293,6 @@ public final class ReminderSender<C> {
   }
 
   private static Duration backoff(int failures) {
-    Duration doubled = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures, MAX_BACKOFF_EXPONENT));
-    return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
+    return new ExponentialBackoff(INITIAL_BACKOFF, MAX_BACKOFF).after(failures);
   }
 }

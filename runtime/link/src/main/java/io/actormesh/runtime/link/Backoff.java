@@ -1,5 +1,6 @@
 package io.actormesh.runtime.link;
 
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.util.random.RandomGenerator;
 
 /**
@@ -9,14 +10,12 @@ import java.util.random.RandomGenerator;
  */
 final class Backoff {
 
-  private final long initialNanos;
-  private final long maxNanos;
+  private final ExponentialBackoff bounds;
   private final RandomGenerator random;
   private int failures;
 
   Backoff(LinkTimes times, RandomGenerator random) {
-    this.initialNanos = times.backoff().toNanos();
-    this.maxNanos = times.maxBackoff().toNanos();
+    this.bounds = new ExponentialBackoff(times.backoff(), times.maxBackoff());
     this.random = random;
   }
 
@@ -25,10 +24,9 @@ final class Backoff {
   }
 
   long nextNanos() {
-    long bound = Math.min(maxNanos, initialNanos << Math.min(failures, 30));
-    failures++;
+    long bound = bounds.after(failures++).toNanos();
     synchronized (random) {
-      return random.nextLong(Math.max(1, bound < 0 ? maxNanos : bound));
+      return random.nextLong(Math.max(1, bound));
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.actormesh.runtime.client.diagnostics;
 
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.time.LogThrottle;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -8,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A sample of recently failed calls. Up to 20 calls are retained for each failure code, so that
@@ -19,19 +20,18 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RecentFailures {
 
   private static final int MAX_PER_CODE = 20;
-  private static final long SAMPLE_INTERVAL_NANOS = 100_000_000;
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
 
   private final Map<FailureCode, Bucket> buckets = new EnumMap<>(FailureCode.class);
 
   /** The recent failures with one failure code. */
   private static final class Bucket {
 
-    private final AtomicLong nextNanos;
-    private final AtomicLong suppressed = new AtomicLong();
+    private final LogThrottle throttle;
     private final Deque<FailedCall> samples = new ArrayDeque<>();
 
     Bucket(long nowNanos) {
-      this.nextNanos = new AtomicLong(nowNanos);
+      this.throttle = new LogThrottle(SAMPLE_INTERVAL, nowNanos);
     }
 
     synchronized void add(FailedCall failed) {
@@ -59,14 +59,7 @@ public final class RecentFailures {
    *     failure, or -1 if this failure should be skipped too
    */
   public long trySample(FailureCode code, long nowNanos) {
-    Bucket bucket = bucket(code);
-    long next = bucket.nextNanos.get();
-    if (nowNanos - next < 0
-        || !bucket.nextNanos.compareAndSet(next, nowNanos + SAMPLE_INTERVAL_NANOS)) {
-      bucket.suppressed.incrementAndGet();
-      return -1;
-    }
-    return bucket.suppressed.getAndSet(0);
+    return bucket(code).throttle.tryAcquire(nowNanos);
   }
 
   public void add(FailedCall failed) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.host.actor;
 
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 
 /**
@@ -21,10 +22,6 @@ public record RestartBackoff(int failures) {
 
   /** Returns the delay before the next restart. */
   public Duration delay(Restart policy) {
-    int doublings = Math.min(Math.max(failures - 1, 0), 30);
-    long nanos = policy.minBackoff().toNanos();
-    long max = policy.maxBackoff().toNanos();
-    boolean overflows = nanos > (max >> doublings);
-    return Duration.ofNanos(overflows ? max : nanos << doublings);
+    return new ExponentialBackoff(policy.minBackoff(), policy.maxBackoff()).after(failures - 1);
   }
 }

@@ -2,9 +2,10 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.time.LogThrottle;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Logs the exceptions of one service. Clients can provoke them at any rate, so each kind is logged
@@ -12,15 +13,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ExceptionLog {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ExceptionLog.class);
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int MAX_KINDS = 64;
 
-  private static final class Kind {
-    long loggedNanos;
-    long omitted;
-  }
-
-  private final Map<String, Kind> kinds = new HashMap<>();
+  private final Map<String, LogThrottle> kinds = new HashMap<>();
   private final Ticker ticker;
 
   public ExceptionLog(Ticker ticker) {
@@ -47,15 +43,6 @@ public final class ExceptionLog {
   synchronized long tryLog(String name) {
     long now = ticker.nowNanos();
     String key = kinds.size() < MAX_KINDS || kinds.containsKey(name) ? name : "";
-    boolean known = kinds.containsKey(key);
-    Kind kind = kinds.computeIfAbsent(key, any -> new Kind());
-    if (known && now - kind.loggedNanos < INTERVAL_NANOS) {
-      kind.omitted++;
-      return -1;
-    }
-    long omitted = kind.omitted;
-    kind.omitted = 0;
-    kind.loggedNanos = now;
-    return omitted;
+    return kinds.computeIfAbsent(key, any -> new LogThrottle(INTERVAL, now)).tryAcquire(now);
   }
 }

@@ -2,25 +2,25 @@ package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.StageFailures;
-import java.util.concurrent.TimeUnit;
+import io.actormesh.runtime.time.LogThrottle;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs one kind of failure of a consumer at most once every 10 seconds. Thread-safe. */
 final class FailureLog {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryEngine.class);
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private static final int MAX_DESCRIPTION_LENGTH = 1000;
 
   private final String consumer;
   private final Ticker ticker;
-  private long nextNanos;
-  private long suppressed;
+  private final LogThrottle throttle;
 
   FailureLog(String consumer, Ticker ticker) {
     this.consumer = consumer;
     this.ticker = ticker;
-    this.nextNanos = ticker.nowNanos();
+    this.throttle = new LogThrottle(Duration.ofSeconds(10), ticker.nowNanos());
   }
 
   /**
@@ -29,16 +29,9 @@ final class FailureLog {
    * @param action the failed action, such as "store acknowledgements"
    */
   void log(String action, Throwable failure) {
-    long earlier;
-    synchronized (this) {
-      long now = ticker.nowNanos();
-      if (now - nextNanos < 0) {
-        suppressed++;
-        return;
-      }
-      nextNanos = now + INTERVAL_NANOS;
-      earlier = suppressed;
-      suppressed = 0;
+    long earlier = throttle.tryAcquire(ticker.nowNanos());
+    if (earlier < 0) {
+      return;
     }
     LOG.warn(
         "Consumer {} failed to {} and will retry ({} more failures since the last message)",

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.delivery;
 
 import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -11,12 +12,12 @@ import java.util.random.RandomGenerator;
  * the time from the database.
  */
 record RetryBackoff(InstantSource clock, RandomGenerator random) {
-  private static final long MIN_MILLIS = 100;
-  private static final long MAX_MILLIS = 60_000;
+  private static final ExponentialBackoff DELAYS =
+      new ExponentialBackoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final double JITTER = 0.2;
 
   DeliveryFailure after(long sequenceNumber, int attempts, String error) {
-    long millis = Math.min(MAX_MILLIS, MIN_MILLIS << Math.min(attempts - 1, 20));
+    long millis = DELAYS.after(attempts - 1).toMillis();
     long jittered = (long) (millis * (1 - JITTER * random.nextDouble()));
     return new DeliveryFailure(
         sequenceNumber, attempts, error, clock.instant().plusMillis(jittered));
@@ -26,6 +27,6 @@ record RetryBackoff(InstantSource clock, RandomGenerator random) {
   long remainingMillis(DeliveryFailure failure) {
     long millis = Duration.between(clock.instant(), failure.nextAttempt()).toMillis();
     // A time far beyond the maximum backoff was written by a node with a wrong clock.
-    return millis > 2 * MAX_MILLIS ? 0 : Math.max(0, millis);
+    return millis > 2 * DELAYS.max().toMillis() ? 0 : Math.max(0, millis);
   }
 }

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.time.LogThrottle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -54,7 +54,7 @@ final class RouteResponses {
   private final IngressSettings settings;
   private final OpenStreams streams;
   private final Ticker ticker;
-  private final LogRateLimiter droppedHeaderLog;
+  private final LogThrottle droppedHeaderLog;
 
   /** Completes server-sent event streams during a drain, because they never end by themselves. */
   private final SharedKillSwitch drain = KillSwitches.shared("drain");
@@ -65,7 +65,7 @@ final class RouteResponses {
     this.settings = settings;
     this.streams = streams;
     this.ticker = ticker;
-    this.droppedHeaderLog = new LogRateLimiter(ticker.nowNanos());
+    this.droppedHeaderLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     streams.onAbort(drain::shutdown);
   }
 

@@ -5,7 +5,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
+import io.actormesh.runtime.time.LogThrottle;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,16 +31,16 @@ final class JwtVerifier {
   private static final int MAX_LOGGED_LENGTH = 256;
 
   private final Ticker ticker;
-  private final LogRateLimiter issuerLog;
-  private final LogRateLimiter audienceLog;
+  private final LogThrottle issuerLog;
+  private final LogThrottle audienceLog;
   private final Jwt settings;
   private final SigningKeys keys;
   private final InstantSource clock;
 
   JwtVerifier(Jwt settings, SigningKeys keys, InstantSource clock, Ticker ticker) {
     this.ticker = ticker;
-    this.issuerLog = new LogRateLimiter(ticker.nowNanos());
-    this.audienceLog = new LogRateLimiter(ticker.nowNanos());
+    this.issuerLog = LogThrottle.oncePerMinute(ticker.nowNanos());
+    this.audienceLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.settings = settings;
     this.keys = keys;
     this.clock = clock;
@@ -138,7 +138,7 @@ final class JwtVerifier {
    * mismatch in a correctly signed token is usually caused by a misconfiguration.
    */
   private void logMismatch(
-      LogRateLimiter limiter, String claim, @Nullable Object actual, String key, Object expected) {
+      LogThrottle limiter, String claim, @Nullable Object actual, String key, Object expected) {
     if (limiter.isDue(ticker.nowNanos())) {
       String text = String.valueOf(actual).replaceAll("\\p{Cntrl}", "?");
       LOG.warn(

@@ -2,8 +2,8 @@ package io.actormesh.runtime.ingress.connection;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.actormesh.runtime.memory.BufferBudget;
+import io.actormesh.runtime.time.LogThrottle;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.Comparator;
@@ -43,9 +43,9 @@ public final class ClientConnections {
   private final Ticker ticker;
   private final long headTimeoutNanos;
   private volatile long fullUntilNanos;
-  private final LogRateLimiter limitLog;
+  private final LogThrottle limitLog;
 
-  private final LogRateLimiter evictionLog;
+  private final LogThrottle evictionLog;
   private final ConnectionCapacity capacity;
   private final BufferBudget buffers;
   private final IngressObserver observer;
@@ -59,12 +59,12 @@ public final class ClientConnections {
     this.capacity = capacity;
     this.buffers = buffers;
     this.observer = observer;
-    this.evictionLog = new LogRateLimiter(ticker.nowNanos());
+    this.evictionLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.limits = limits;
     this.ticker = ticker;
     this.headTimeoutNanos = limits.headTimeout().toNanos();
     this.fullUntilNanos = ticker.nowNanos();
-    this.limitLog = new LogRateLimiter(ticker.nowNanos());
+    this.limitLog = LogThrottle.oncePerMinute(ticker.nowNanos());
   }
 
   /**

@@ -3,7 +3,7 @@ package io.actormesh.runtime.ingress.connection;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
+import io.actormesh.runtime.time.LogThrottle;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class ConnectionAdmission {
   private final int maxWaiting;
   private final IngressObserver observer;
   private final Ticker ticker;
-  private final LogRateLimiter logLimiter;
+  private final LogThrottle logLimiter;
   private volatile boolean draining;
 
   /**
@@ -73,7 +73,7 @@ public final class ConnectionAdmission {
         Math.max(1, Math.min(connections.max() / 4, Math.max(MIN_QUEUE_SIZE, 2 * maxNew)));
     this.observer = observer;
     this.ticker = ticker;
-    this.logLimiter = new LogRateLimiter(ticker.nowNanos());
+    this.logLimiter = LogThrottle.oncePerMinute(ticker.nowNanos());
   }
 
   /** A new connection that has not been admitted yet. */

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
+import io.actormesh.runtime.time.LogThrottle;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -29,13 +29,13 @@ final class AcceptLimiter extends ChannelInboundHandlerAdapter {
 
   private final int maxSockets;
   private final Ticker ticker;
-  private final LogRateLimiter logLimiter;
+  private final LogThrottle logLimiter;
   private final AtomicInteger sockets = new AtomicInteger();
 
   AcceptLimiter(int maxConnections, Ticker ticker) {
     this.maxSockets = maxConnections + SLACK;
     this.ticker = ticker;
-    this.logLimiter = new LogRateLimiter(ticker.nowNanos());
+    this.logLimiter = LogThrottle.oncePerMinute(ticker.nowNanos());
   }
 
   @Override
@@ -52,7 +52,7 @@ final class AcceptLimiter extends ChannelInboundHandlerAdapter {
 
   private void onClosed(Channel server) {
     if (sockets.decrementAndGet() == maxSockets - 1) {
-      LoopTasks.run(server.eventLoop(), () -> update(server));
+      LoopTasks.submit(server.eventLoop(), () -> update(server));
     }
   }
 

@@ -65,7 +65,7 @@ final class BodyPublisher<T> extends BufferedPublisher<T> {
 
   @Override
   protected void onLoop(Runnable task) {
-    LoopTasks.run(loop, task);
+    LoopTasks.submit(loop, task);
   }
 
   @Override

@@ -289,7 +289,7 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
     if (loop().inEventLoop()) {
       writeData(bytes, false, written);
     } else {
-      LoopTasks.run(loop(), () -> writeData(bytes, false, written));
+      LoopTasks.submit(loop(), () -> writeData(bytes, false, written));
     }
     return written;
   }

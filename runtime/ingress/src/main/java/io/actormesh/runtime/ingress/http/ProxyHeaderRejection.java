@@ -2,9 +2,9 @@ package io.actormesh.runtime.ingress.http;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.ProblemJson;
+import io.actormesh.runtime.time.LogThrottle;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -18,11 +18,11 @@ public final class ProxyHeaderRejection {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyHeaderRejection.class);
 
   private final Ticker ticker;
-  private final LogRateLimiter logLimiter;
+  private final LogThrottle logLimiter;
 
   public ProxyHeaderRejection(Ticker ticker) {
     this.ticker = ticker;
-    this.logLimiter = new LogRateLimiter(ticker.nowNanos());
+    this.logLimiter = LogThrottle.oncePerMinute(ticker.nowNanos());
   }
 
   /**

@@ -95,7 +95,7 @@ final class ResponseWriter {
     if (output.loop().inEventLoop()) {
       write(kept, failure, bytes);
     } else {
-      LoopTasks.run(output.loop(), () -> write(kept, failure, bytes));
+      LoopTasks.submit(output.loop(), () -> write(kept, failure, bytes));
     }
   }
 
@@ -226,7 +226,7 @@ final class ResponseWriter {
   }
 
   private void onStreamTerminated(@Nullable Throwable failure) {
-    LoopTasks.run(output.loop(), () -> finishStream(failure));
+    LoopTasks.submit(output.loop(), () -> finishStream(failure));
   }
 
   private void finishStream(@Nullable Throwable failure) {

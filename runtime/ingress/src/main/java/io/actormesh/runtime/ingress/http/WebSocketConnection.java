@@ -71,12 +71,13 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
             String::length,
             message -> write(ctx.channel(), message),
             failure ->
-                LoopTasks.run(ctx.executor(), () -> onOutgoingTerminated(ctx.channel(), failure)));
+                LoopTasks.submit(
+                    ctx.executor(), () -> onOutgoingTerminated(ctx.channel(), failure)));
   }
 
   private ChannelFuture write(Channel channel, String message) {
     ChannelPromise written = channel.newPromise();
-    LoopTasks.run(
+    LoopTasks.submit(
         channel.eventLoop(),
         () -> {
           keepAlive.onWrite(message.length());

@@ -6,6 +6,7 @@ import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.grpc.GrpcHeaders;
 import io.actormesh.runtime.grpc.GrpcStatus;
+import io.actormesh.runtime.ingress.http.LoopTasks;
 import io.actormesh.runtime.ingress.problem.GrpcResponses;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -82,7 +83,7 @@ final class ProxyReply implements ResponseRelay.Listener {
     call = pending;
     var unused =
         pending.whenComplete(
-            (result, failure) -> Loops.run(loop, () -> onResult(sent, result, failure)));
+            (result, failure) -> LoopTasks.run(loop, () -> onResult(sent, result, failure)));
   }
 
   private void onResult(
@@ -110,7 +111,7 @@ final class ProxyReply implements ResponseRelay.Listener {
       end(StreamEnd.COMPLETED);
       // Writing the responses of one event loop iteration back to back keeps the CPU caches warm
       // and wakes the clients less often.
-      Loops.runLater(loop, () -> response.complete(recorded));
+      LoopTasks.submit(loop, () -> response.complete(recorded));
     }
   }
 

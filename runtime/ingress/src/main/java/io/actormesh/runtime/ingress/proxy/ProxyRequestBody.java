@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.external.http.StreamedBody;
+import io.actormesh.runtime.ingress.http.LoopTasks;
 import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -119,7 +120,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
 
   @Override
   public void subscribe(Subscriber<? super ByteString> subscriber) {
-    Loops.run(
+    LoopTasks.run(
         loop,
         () -> {
           Reader next = new Reader();
@@ -199,7 +200,7 @@ final class ProxyRequestBody implements StreamedBody, Subscriber<ByteString> {
 
     @Override
     protected void onLoop(Runnable task) {
-      Loops.run(loop, task);
+      LoopTasks.run(loop, task);
     }
 
     @Override

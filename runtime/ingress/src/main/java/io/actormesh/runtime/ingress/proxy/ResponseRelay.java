@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.external.http.ResponseStream;
+import io.actormesh.runtime.ingress.http.LoopTasks;
 import io.actormesh.runtime.ingress.http.TruncatedResponseException;
 import io.actormesh.runtime.stream.BufferedPublisher;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -121,7 +122,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void onSubscribe(Subscription newSubscription) {
-    Loops.run(
+    LoopTasks.run(
         loop,
         () -> {
           subscription = newSubscription;
@@ -133,7 +134,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void onNext(ByteString chunk) {
-    Loops.run(
+    LoopTasks.run(
         loop,
         () -> {
           receivedBytes += chunk.size();
@@ -150,7 +151,7 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void onComplete() {
-    Loops.run(
+    LoopTasks.run(
         loop,
         () -> {
           if (receivedBytes < expectedBytes) {
@@ -163,6 +164,6 @@ final class ResponseRelay implements Publisher<ByteString>, Subscriber<ByteStrin
 
   @Override
   public void onError(Throwable cause) {
-    Loops.run(loop, () -> listener.onResponseFailure(cause));
+    LoopTasks.run(loop, () -> listener.onResponseFailure(cause));
   }
 }

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.ingress.observe.LogRateLimiter;
+import io.actormesh.runtime.time.LogThrottle;
 import java.net.InetAddress;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -16,10 +16,10 @@ public final class SharedClientWarning {
 
   private static final Logger LOG = LoggerFactory.getLogger(SharedClientWarning.class);
 
-  private final LogRateLimiter logLimiter;
+  private final LogThrottle logLimiter;
 
   SharedClientWarning(long nowNanos) {
-    this.logLimiter = new LogRateLimiter(nowNanos);
+    this.logLimiter = LogThrottle.oncePerMinute(nowNanos);
   }
 
   /**
