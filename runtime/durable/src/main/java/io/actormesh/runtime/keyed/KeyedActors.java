@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.fault.FaultSource;
 import io.actormesh.runtime.fault.FaultSource.Point;
@@ -22,6 +23,7 @@ import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.throttle.Limiter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -142,6 +144,9 @@ public final class KeyedActors<C> {
   private final EarlyCalls<EarlyCall<C>> earlyCalls;
   private final IdleActors<C> idleActors;
 
+  /** Limits the log during a database outage, in which the actor of every key fails. */
+  private final LogThrottle failureLog;
+
   private KeyedActors(
       ActorContext<KeyedMessage> context,
       TimerScheduler<KeyedMessage> timers,
@@ -154,6 +159,7 @@ public final class KeyedActors<C> {
     this.context = context;
     this.timers = timers;
     this.instance = instance;
+    this.failureLog = new LogThrottle(Duration.ofSeconds(1), instance.nowNanos());
     this.ownership = ownership;
     this.settings = ownership.settings();
     this.keys = keys;
@@ -561,12 +567,16 @@ public final class KeyedActors<C> {
     if (requireNonNull(actor.interceptor).startFailure() != null) {
       return;
     }
-    LOG.warn(
-        "The actor of service {} for key {} failed and can be restarted in {} ms: {}",
-        instance.service(),
-        actor.key,
-        delay.toMillis(),
-        StoreFailures.describeFully(cause));
+    long omitted = failureLog.tryAcquire(now);
+    if (omitted >= 0) {
+      LOG.warn(
+          "The actor of service {} for key {} failed and can be restarted in {} ms{}: {}",
+          instance.service(),
+          actor.key,
+          delay.toMillis(),
+          omitted == 0 ? "" : " (" + omitted + " more failures since the last message)",
+          StoreFailures.describeFully(cause));
+    }
   }
 
   private Behavior<KeyedMessage> onIdleTick() {

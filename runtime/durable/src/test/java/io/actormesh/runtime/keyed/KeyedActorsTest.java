@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;

@@ -2,6 +2,7 @@ package io.actormesh.runtime.host.actor;
 
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.BehaviorInterceptor.ReceiveTarget;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,11 @@ final class ObservedSupervisor extends BehaviorInterceptor<Object, Object> {
   static <C> Behavior<C> decorate(Behavior<C> started, ServiceInterceptor<?> listener) {
     return PekkoInternals.hasSupervisor(started)
         ? PekkoInternals.replaceSupervisors(
-            started, supervisor -> new ObservedSupervisor(supervisor, listener))
+            started,
+            supervisor ->
+                PekkoInternals.stops(supervisor)
+                    ? new StopOnStoreFailure(listener)
+                    : new ObservedSupervisor(supervisor, listener))
         : started;
   }
 

@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.internal.BehaviorImpl;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.ResumeSupervisor;
+import org.apache.pekko.actor.typed.internal.StopSupervisor;
 import org.apache.pekko.actor.typed.internal.UnstashException;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.sysmsg.DeathWatchNotification;
@@ -118,17 +119,41 @@ public final class PekkoInternals {
     return interceptor instanceof RestartSupervisor<?, ?>;
   }
 
-  private static boolean isSupervisor(BehaviorInterceptor<?, ?> interceptor) {
-    return restarts(interceptor) || interceptor instanceof ResumeSupervisor<?, ?>;
+  static boolean stops(BehaviorInterceptor<?, ?> interceptor) {
+    return interceptor instanceof StopSupervisor<?, ?>;
   }
 
-  /** Returns whether a started behavior has an undecorated restart or resume supervisor. */
+  /**
+   * Returns whether a layer restarts or resumes its behavior, or is the one that stops a persistent
+   * actor.
+   */
+  private static boolean isSupervisor(InterceptorImpl<?, ?> layer) {
+    return restarts(layer.interceptor())
+        || layer.interceptor() instanceof ResumeSupervisor<?, ?>
+        || (stops(layer.interceptor())
+            && layer.nestedBehavior() instanceof InterceptorImpl<?, ?> nested
+            && PHASES.get(nested.interceptor().getClass()) != ActorPhase.PLAIN);
+  }
+
+  /** Returns whether the supervisor of a persistent behavior would handle an exception. */
+  static boolean isStoreException(Throwable thrown) {
+    String name = thrown.getClass().getName();
+    return name.equals(PERSISTENCE + "internal.JournalFailureException")
+        || name.equals(PERSISTENCE + "state.internal.DurableStateStoreException");
+  }
+
+  /** Returns the behavior with which a supervisor stops an actor because of an exception. */
+  static Behavior<Object> failed(Throwable thrown) {
+    return BehaviorImpl.failed(thrown);
+  }
+
+  /** Returns whether a started behavior has a supervisor that the host has not replaced yet. */
   static boolean hasSupervisor(Behavior<?> started) {
     return started instanceof InterceptorImpl<?, ?> layer
-        && (isSupervisor(layer.interceptor()) || hasSupervisor(layer.nestedBehavior()));
+        && (isSupervisor(layer) || hasSupervisor(layer.nestedBehavior()));
   }
 
-  /** Returns a copy of a started behavior with its restart and resume supervisors replaced. */
+  /** Returns a copy of a started behavior with these supervisors replaced. */
   @SuppressWarnings("unchecked") // Each replacement accepts the same messages as the original.
   static <C> Behavior<C> replaceSupervisors(
       Behavior<C> started, UnaryOperator<BehaviorInterceptor<Object, Object>> replacement) {
@@ -138,7 +163,7 @@ public final class PekkoInternals {
     var interceptor = (BehaviorInterceptor<Object, Object>) layer.interceptor();
     return (Behavior<C>)
         new InterceptorImpl<>(
-            isSupervisor(interceptor) ? replacement.apply(interceptor) : interceptor,
+            isSupervisor(layer) ? replacement.apply(interceptor) : interceptor,
             replaceSupervisors((Behavior<Object>) layer.nestedBehavior(), replacement));
   }
 
