@@ -4,10 +4,9 @@ import io.actormesh.membership.MembershipException;
 import org.apache.pekko.actor.Address;
 
 /**
- * The host and port of a node's cluster traffic.
+ * A host and a port, written as {@code host:port}.
  *
- * @param host the host name or IP address, exactly as configured on that node; an IPv6 address has
- *     no brackets
+ * @param host the host name or IP address, exactly as configured; an IPv6 address has no brackets
  * @param port the port, from 1 to 65535
  */
 public record HostPort(String host, int port) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.durable;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.keyed.KeyedDefinition;
 import io.actormesh.runtime.time.Timers;
@@ -19,6 +20,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 public record DurableNode(
     ActorSystem<Void> system,
     NodeSettings settings,
+    KeyedSettings keyed,
     Config application,
     StoredState state,
     List<KeyedDefinition<?>> services,

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.keyed;
 
 import io.actormesh.router.keyed.HeldPartitions;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.host.instance.KeyedMessage;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

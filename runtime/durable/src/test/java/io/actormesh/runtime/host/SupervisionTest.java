@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.call.CallContext;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.keyed.KeyedActors;
-import io.actormesh.runtime.keyed.KeyedSettings;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;

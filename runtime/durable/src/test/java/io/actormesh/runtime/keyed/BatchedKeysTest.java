@@ -3,6 +3,7 @@ package io.actormesh.runtime.keyed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;

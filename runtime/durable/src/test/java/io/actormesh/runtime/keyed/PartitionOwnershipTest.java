@@ -3,6 +3,7 @@ package io.actormesh.runtime.keyed;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,8 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.config.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.DisabledClients;
+import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.external.call.ExternalRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;

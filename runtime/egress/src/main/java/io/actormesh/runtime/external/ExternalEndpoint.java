@@ -5,6 +5,7 @@ import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
 import io.actormesh.router.NodeHealth;
+import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalLink;
 import io.actormesh.runtime.external.http.HttpProtocol;
 import io.actormesh.runtime.external.http.ProxySelection;

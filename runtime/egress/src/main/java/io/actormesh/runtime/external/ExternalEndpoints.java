@@ -1,7 +1,8 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.router.cluster.ExternalRoute;
-import io.actormesh.runtime.config.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.http.UpstreamTls;
 import io.actormesh.runtime.policy.PublishedPolicy;
 import java.util.ArrayList;

@@ -1,9 +1,8 @@
 package io.actormesh.runtime.external;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigUtil;
-import io.actormesh.runtime.config.HostPort;
-import java.util.HashMap;
+import io.actormesh.membership.formation.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
+import java.util.List;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -53,28 +52,21 @@ public record ExternalInstance(
         labels);
   }
 
-  /** Reads a validated element of the static list. */
-  static ExternalInstance read(Config endpoint) {
-    HostPort address = HostPort.parse(endpoint.getString("address")).orElseThrow();
-    Map<String, String> labels = new HashMap<>();
-    if (endpoint.hasPath("labels")) {
-      Config section = endpoint.getConfig("labels");
-      section
-          .entrySet()
-          .forEach(
-              label ->
-                  labels.put(
-                      String.join(".", ConfigUtil.splitPath(label.getKey())),
-                      section.getString(label.getKey())));
-    }
+  /** Creates the instance for an element of the static list. */
+  static ExternalInstance of(ExternalSettings.Endpoint endpoint) {
     return new ExternalInstance(
-        address,
-        address.host(),
+        endpoint.address(),
+        endpoint.address().host(),
         State.READY,
-        endpoint.hasPath("zone") ? endpoint.getString("zone") : "",
-        endpoint.hasPath("version") ? endpoint.getString("version") : "",
+        endpoint.zone(),
+        endpoint.version(),
         0,
-        endpoint.hasPath("weight") ? endpoint.getInt("weight") : 1,
-        labels);
+        endpoint.weight(),
+        endpoint.labels());
+  }
+
+  /** Returns the instances of a service's static list. */
+  static List<ExternalInstance> listed(ExternalSettings settings) {
+    return settings.endpoints().stream().map(ExternalInstance::of).toList();
   }
 }

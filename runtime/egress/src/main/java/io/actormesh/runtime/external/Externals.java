@@ -1,8 +1,9 @@
 package io.actormesh.runtime.external;
 
-import com.typesafe.config.Config;
 import io.actormesh.router.cluster.ExternalRoute;
 import io.actormesh.runtime.client.ExternalDestination;
+import io.actormesh.runtime.config.ExternalServices;
+import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.call.ExternalCalls;
 import io.actormesh.runtime.external.http.UpstreamTls;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
@@ -42,7 +43,7 @@ public final class Externals implements AutoCloseable {
   private record ClientKey(String service, @Nullable String owner) {}
 
   private final ActorSystem<?> system;
-  private volatile Config external;
+  private volatile ExternalServices external;
   private final ExternalEnvironment environment;
   private final InstanceSources sources;
   private final Executor blocking;
@@ -55,7 +56,8 @@ public final class Externals implements AutoCloseable {
    *
    * @param external the {@code actormesh.external} section
    */
-  public Externals(ActorSystem<?> system, Config external, ExternalEnvironment environment) {
+  public Externals(
+      ActorSystem<?> system, ExternalServices external, ExternalEnvironment environment) {
     this.system = system;
     this.external = external;
     this.environment = environment;
@@ -68,7 +70,7 @@ public final class Externals implements AutoCloseable {
    * {@link #warnings}, and does not affect the rest of the node.
    */
   public void start() {
-    for (String name : ExternalSettings.configured(external)) {
+    for (String name : external.names()) {
       try {
         var unused = service(name);
       } catch (RuntimeException e) {
@@ -117,13 +119,12 @@ public final class Externals implements AutoCloseable {
    * Returns the services that have started with settings that a {@linkplain #reload reload} cannot
    * change.
    */
-  public List<String> requiringRestart(Config next) {
-    return ExternalSettings.configured(next).stream()
+  public List<String> requiringRestart(ExternalServices next) {
+    return next.names().stream()
         .filter(
             name -> {
               Service running = services.get(name);
-              return running != null
-                  && !running.settings().differsOnlyInEndpoints(ExternalSettings.of(next, name));
+              return running != null && !running.settings().differsOnlyInEndpoints(next.of(name));
             })
         .toList();
   }
@@ -134,14 +135,14 @@ public final class Externals implements AutoCloseable {
    *
    * @param switchRoutes makes the callers use the new services, before any endpoint is removed
    */
-  public synchronized void reload(Config next, Runnable switchRoutes) {
-    Config previous = external;
+  public synchronized void reload(ExternalServices next, Runnable switchRoutes) {
+    ExternalServices previous = external;
     external = next;
     try {
-      ExternalSettings.configured(next).forEach(this::service);
+      next.names().forEach(this::service);
       // A service that an earlier reload has removed needs its endpoints before its routes.
-      ExternalSettings.configured(next).stream()
-          .filter(name -> !previous.root().containsKey(name))
+      next.names().stream()
+          .filter(name -> !previous.names().contains(name))
           .forEach(name -> updateEndpoints(service(name)));
       switchRoutes.run();
     } catch (RuntimeException e) {
@@ -156,14 +157,14 @@ public final class Externals implements AutoCloseable {
     Service service = services.get(name);
     return service != null
         && !service.settings().endpoints().isEmpty()
-        && !external.root().containsKey(name);
+        && !external.names().contains(name);
   }
 
   private void updateEndpoints(Service service) {
     if (!service.settings().endpoints().isEmpty()) {
       service
           .endpoints()
-          .update(ExternalSettings.of(external, service.settings().service()).endpoints());
+          .update(ExternalInstance.listed(external.of(service.settings().service())));
     }
   }
 
@@ -206,7 +207,7 @@ public final class Externals implements AutoCloseable {
   }
 
   private Service create(String name) {
-    ExternalSettings settings = ExternalSettings.of(external, name);
+    ExternalSettings settings = external.of(name);
     UpstreamTls tls =
         settings.secure()
             ? UpstreamTls.load("actormesh.external." + name, settings.tls(), blocking)
@@ -229,7 +230,7 @@ public final class Externals implements AutoCloseable {
             settings,
             source,
             endpoints::update,
-            external.root().containsKey(name),
+            external.names().contains(name),
             environment.random(),
             environment.timers());
     ExternalCalls calls =

@@ -5,8 +5,9 @@ import io.actormesh.membership.consul.ConsulClient;
 import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.membership.consul.ConsulWatch;
 import io.actormesh.membership.formation.DiscoveredNodes;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.kubernetes.EndpointSlices;
-import io.actormesh.runtime.config.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class InstanceSources {
 
   InstanceSource of(ExternalSettings settings) {
     if (!settings.endpoints().isEmpty()) {
-      return () -> CompletableFuture.completedFuture(settings.endpoints());
+      return () -> CompletableFuture.completedFuture(ExternalInstance.listed(settings));
     }
     if (settings.discovery().equals(DiscoveredNodes.CONSUL)) {
       return new ConsulSource(new ConsulWatch(consul(), settings.lookup().serviceName()), settings);

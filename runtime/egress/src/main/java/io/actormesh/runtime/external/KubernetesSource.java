@@ -1,8 +1,9 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.kubernetes.EndpointSlices;
 import io.actormesh.membership.kubernetes.SliceEndpoint;
-import io.actormesh.runtime.config.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

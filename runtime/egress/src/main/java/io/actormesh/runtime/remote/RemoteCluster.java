@@ -1,9 +1,9 @@
 package io.actormesh.runtime.remote;
 
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointState;
 import io.actormesh.router.NodeHealth;
-import io.actormesh.runtime.config.HostPort;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.external.http.UpstreamTls;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.remote;
 
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
-import io.actormesh.runtime.config.HostPort;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.external.http.Exchange;
 import io.actormesh.runtime.external.http.HttpProtocol;

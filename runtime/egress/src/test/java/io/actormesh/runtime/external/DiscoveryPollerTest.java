@@ -3,7 +3,10 @@ package io.actormesh.runtime.external;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.config.HostPort;
+import io.actormesh.membership.formation.HostPort;
+import io.actormesh.runtime.config.ExternalSettings;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.test.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +29,10 @@ class DiscoveryPollerTest {
 
   private DiscoveryPoller start(boolean configured) {
     ExternalSettings settings =
-        ExternalSettings.of(ConfigFactory.load().getConfig("actormesh.external"), "billing");
+        LoadedSettings.load(ConfigFactory.load(), Map.of(), new Findings())
+            .features()
+            .external()
+            .of("billing");
     DiscoveryPoller poller =
         new DiscoveryPoller(
             settings, () -> result, updates::add, configured, new SplittableRandom(1), time);

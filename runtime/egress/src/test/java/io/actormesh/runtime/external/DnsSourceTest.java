@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.test.VirtualTime;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -192,10 +194,15 @@ class DnsSourceTest {
           return CompletableFuture.completedFuture(DnsAnswer.read("server", question, response));
         },
         new ResolverSettings(List.of(), List.of("search"), 0, Duration.ZERO, Duration.ofDays(1)),
-        ExternalSettings.of(
-            ConfigFactory.parseString("shop { discovery = dns\n" + settings + " }")
-                .withFallback(ConfigFactory.load().getConfig("actormesh.external")),
-            "shop"),
+        LoadedSettings.load(
+                ConfigFactory.parseString(
+                        "actormesh.external.shop { discovery = dns\n" + settings + " }")
+                    .withFallback(ConfigFactory.load()),
+                Map.of(),
+                new Findings())
+            .features()
+            .external()
+            .of("shop"),
         time);
   }
 

@@ -1,7 +1,6 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.auth.RuleFindings;
 import io.actormesh.runtime.policy.AccessPolicy.Otherwise;
@@ -30,7 +29,7 @@ final class AccessExemptions {
   private AccessExemptions(NodePlan plan) {
     this.plan = plan;
     this.defaults = plan.policies().defaults();
-    this.external = ExternalSettings.configured(plan.application().getConfig("actormesh.external"));
+    this.external = plan.features().external().names();
   }
 
   /** Returns a description of each exemption, with the way to remove it. */

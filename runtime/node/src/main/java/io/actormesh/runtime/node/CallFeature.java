@@ -18,7 +18,6 @@ import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.PekkoForms;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.StoredType;
-import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.policy.ServicePolicy;
@@ -60,7 +59,7 @@ record CallFeature(
       checkConstraints(contract, plan.validator(), findings);
     }
     Set<String> known = new TreeSet<>(plan.contracts().keySet());
-    known.addAll(ExternalSettings.configured(plan.application().getConfig("actormesh.external")));
+    known.addAll(plan.features().external().names());
     findings.addAll(policies.unknownServices(known));
     findings.addAll(
         SettingsCheck.check(plan.settings(), deadlines(plan.contracts().values(), policies)));

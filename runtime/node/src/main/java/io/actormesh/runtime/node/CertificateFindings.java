@@ -8,10 +8,11 @@ import io.actormesh.membership.tls.NodeIdentities;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.membership.tls.TlsFileException;
 import io.actormesh.membership.tls.TlsIdentity;
+import io.actormesh.runtime.config.ExternalServices;
+import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.external.ExternalSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -43,6 +44,7 @@ final class CertificateFindings {
   static void check(
       NodeSettings settings,
       Config application,
+      ExternalServices external,
       Collection<String> services,
       boolean exposesServices,
       InstantSource clock,
@@ -71,8 +73,8 @@ final class CertificateFindings {
           services.stream().filter(settings.node().services()::includes).toList(),
           exposesServices && settings.ingress().port().isPresent());
     }
-    Config external = application.getConfig("actormesh.external");
-    external.root().keySet().forEach(service -> check.checkExternal(external, service));
+    check.checkExternal(external.defaults());
+    external.sections().values().forEach(check::checkExternal);
   }
 
   /**
@@ -118,12 +120,12 @@ final class CertificateFindings {
    * errors, because they only cause calls to that service to fail and do not prevent the node from
    * starting.
    */
-  private void checkExternal(Config external, String service) {
-    ClientFiles tls = ExternalSettings.of(external, service).tls();
+  private void checkExternal(ExternalSettings service) {
+    ClientFiles tls = service.tls();
     try {
       var unused = Credentials.read(tls.files(), clock.instant());
     } catch (TlsFileException e) {
-      String path = EXTERNAL + service + "." + e.part().key();
+      String path = EXTERNAL + service.service() + "." + e.part().key();
       findings.add(Finding.warning(path, "", e.problem(), e.fix()));
     }
   }

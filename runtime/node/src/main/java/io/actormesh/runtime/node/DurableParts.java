@@ -61,6 +61,7 @@ final class DurableParts {
         new DurableNode(
             actors,
             plan.settings(),
+            plan.features().keyed(),
             plan.application(),
             plan.state(),
             services,

@@ -45,6 +45,7 @@ record MeshFeature(
     CertificateFindings.check(
         settings,
         plan.application(),
+        plan.features().external(),
         plan.declaredNames(),
         hasRoutes,
         InstantSource.system(),

@@ -146,7 +146,7 @@ final class NodeParts {
     Executor blocking = node.actors.dispatchers().lookup(DispatcherSelector.blocking());
     return new Externals(
         node.actors,
-        plan.application().getConfig("actormesh.external"),
+        plan.features().external(),
         new ExternalEnvironment(
             node.loops,
             new HttpTransport(node.loops, node.timers, blocking),

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.runtime.codec.MessageValidator;
+import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;
@@ -50,6 +51,7 @@ record NodePlan(
     Config application,
     ApplicationSystem system,
     NodeSettings settings,
+    FeatureSettings features,
     ConfiguredPolicies policies,
     Map<String, ServiceContract<?>> contracts,
     List<Hosting<?>> declared,
@@ -119,7 +121,7 @@ record NodePlan(
                         hosting.contract().name(), settings.node().services()::includes))
             .toList();
     RemoteClusterPlan remoteClusters =
-        RemoteClusterPlan.of(application, settings, contracts, declared, policies, findings);
+        RemoteClusterPlan.of(loaded.features(), settings, contracts, declared, policies, findings);
     List<View<?>> views =
         applicationConfig.views().stream()
             .flatMap(view -> view.versions().stream())
@@ -134,6 +136,7 @@ record NodePlan(
             application,
             system,
             settings,
+            loaded.features(),
             policies,
             contracts,
             declared,

@@ -1,16 +1,15 @@
 package io.actormesh.runtime.node;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.external.ExternalSettings;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -33,13 +32,13 @@ public record RemoteClusterPlan(
 
   /** Checks the settings against the node's services, and reports their problems. */
   static RemoteClusterPlan of(
-      Config application,
+      FeatureSettings features,
       NodeSettings settings,
       Map<String, ServiceContract<?>> contracts,
       List<Hosting<?>> declared,
       ConfiguredPolicies policies,
       Findings findings) {
-    List<RemoteClusterSettings> clusters = RemoteClusterSettings.all(application);
+    List<RemoteClusterSettings> clusters = features.remoteClusters();
     Set<String> stateful =
         declared.stream()
             .filter(hosting -> hosting.keyed().isPresent() || hosting.placement().isSingle())
@@ -47,7 +46,7 @@ public record RemoteClusterPlan(
             .collect(Collectors.toSet());
     Map<String, Set<String>> localOperations = new HashMap<>();
     contracts.forEach((name, contract) -> localOperations.put(name, localOperations(contract)));
-    Set<String> external = ExternalSettings.configured(application.getConfig("actormesh.external"));
+    Set<String> external = features.external().names();
     policies.keepLocal(
         name -> stateful.contains(name) || external.contains(name), localOperations, findings);
     Map<String, ServiceContract<?>> exported = new HashMap<>();

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.Config;
+import io.actormesh.runtime.config.ExternalServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class RouteReload {
   boolean run(Supplier<NodePlan> source) {
     try {
       NodePlan next = source.get();
-      Config external = next.application().getConfig(EXTERNAL);
+      ExternalServices external = next.features().external();
       List<String> fixed = new ArrayList<>(changedKeys(next.application()));
       node.externals()
           .requiringRestart(external)

@@ -26,7 +26,7 @@ record TopicFeature(
             durable.consumers,
             durable.persistence.health()::database,
             registry::snapshot,
-            plan.application().getInt("actormesh.keyed.partitions"),
+            plan.features().keyed().partitions(),
             durable.node.blocking(),
             timers,
             ApplicationClock.of(durable.node.system()),

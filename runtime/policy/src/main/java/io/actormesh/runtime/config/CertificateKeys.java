@@ -39,8 +39,7 @@ final class CertificateKeys {
         section.optionalString("certificate-file", TextRule.PATH),
         section.optionalString("key-file", TextRule.PATH));
     section.optionalString("authority-file", TextRule.PATH);
-    Duration checked = reloadInterval(section);
-    assert !checked.isNegative();
+    var unused = reloadInterval(section);
   }
 
   /**

@@ -3,7 +3,8 @@ package io.actormesh.runtime.config;
 import java.time.Duration;
 
 /**
- * Validates {@code actormesh.consul}. The cluster-membership module reads the values separately.
+ * Validates {@code actormesh.consul}. The cluster-membership module reads the values itself,
+ * because Pekko Discovery creates its Consul method from the actor system's configuration.
  */
 final class ConsulKeys {
 
@@ -35,7 +36,6 @@ final class ConsulKeys {
   }
 
   private static void checkDuration(StrictConfig consul, String key, Duration min, Duration max) {
-    Duration checked = consul.duration(key, min, max);
-    assert checked.compareTo(min) >= 0 : key;
+    var unused = consul.duration(key, min, max);
   }
 }

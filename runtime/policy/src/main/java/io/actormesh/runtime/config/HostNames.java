@@ -1,6 +1,9 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.formation.HostPort;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Classifies host names and IP addresses, such as loopback or wildcard, without a DNS lookup. */
@@ -31,5 +34,15 @@ final class HostNames {
   /** Returns whether the host is the wildcard address, which is valid only as a bind address. */
   static boolean isWildcard(String host) {
     return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
+  }
+
+  /** Parses {@code host:port} or {@code [ipv6]:port}. Returns empty if the text is invalid. */
+  static Optional<HostPort> address(String text) {
+    try {
+      return Optional.of(HostPort.parse("address", text))
+          .filter(address -> isHost(address.host()) && text.matches("\\S+:\\d{1,5}"));
+    } catch (MembershipException invalid) {
+      return Optional.empty();
+    }
   }
 }

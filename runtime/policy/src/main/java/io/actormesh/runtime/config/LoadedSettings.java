@@ -12,7 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @hidden
  */
 @ApiStatus.Internal
-public record LoadedSettings(NodeSettings settings, Config config) {
+public record LoadedSettings(NodeSettings settings, FeatureSettings features, Config config) {
 
   /** Reads the settings. The result must not be used if an error was added to the findings. */
   public static LoadedSettings load(

@@ -117,8 +117,7 @@ final class MembershipKeys {
   }
 
   private static void checkDuration(StrictConfig section, String key, Duration max) {
-    Duration checked = section.duration(key, MIN_DURATION, max);
-    assert checked.compareTo(MIN_DURATION) >= 0 : key;
+    var unused = section.duration(key, MIN_DURATION, max);
   }
 
   private static String oneOf(StrictConfig section, String key, String... options) {

@@ -1,6 +1,7 @@
 package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.formation.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

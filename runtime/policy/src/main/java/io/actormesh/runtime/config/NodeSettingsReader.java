@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,9 +44,10 @@ final class NodeSettingsReader {
                 Environment.applyOverrides(resolved, environment, findings), findings));
     StrictConfig root = StrictConfig.of(merged, "actormesh", findings);
     NodeSettings settings = new NodeSettingsReader(root, environment).settings();
+    FeatureSettings features = FeatureSettings.read(root);
     SettingsRules.check(settings, root);
     root.rejectUnknownKeys();
-    return new LoadedSettings(settings, normalizedConfig(root, config, environment));
+    return new LoadedSettings(settings, features, normalizedConfig(root, config, environment));
   }
 
   private static Config normalizedConfig(
@@ -67,9 +69,7 @@ final class NodeSettingsReader {
     StrictConfig cluster = root.section("cluster");
     MembershipKeys.check(cluster, root.section("discovery"));
     ConsulKeys.check(root.section("consul"));
-    ExternalKeys.check(root.section("external"));
-    KeyedKeys.check(root.section("keyed"));
-    RemoteClusterKeys.check(root.section("remote-clusters"));
+
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
     NodeSettings.Node node = node(root.section("node"), cluster, profile);
     NodeSettings.Cluster clusterSettings = cluster(cluster, root.section("discovery"), node.host());
@@ -188,7 +188,7 @@ final class NodeSettingsReader {
         bindPort(cluster, port),
         discovery.string("method", TextRule.NAME),
         discovery.stringList("seeds", TextRule.SEED).stream()
-            .map(HostPort::parse)
+            .map(HostNames::address)
             .flatMap(Optional::stream)
             .map(seed -> isSelf(seed, host, port) ? new HostPort(host, port) : seed)
             .toList(),

@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.tls.ClientFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,17 +33,6 @@ public record RemoteClusterSettings(
     Optional<Path> clientAuthorities) {
 
   private static final String SECTION = "actormesh.remote-clusters";
-  static final String DEFAULT = "default";
-
-  /** Returns the settings of all remote clusters in a validated configuration. */
-  public static List<RemoteClusterSettings> all(Config config) {
-    Config clusters = config.getConfig(SECTION);
-    return clusters.root().keySet().stream()
-        .filter(name -> !name.equals(DEFAULT))
-        .sorted()
-        .map(name -> of(name, clusters.getConfig(name).withFallback(clusters.getConfig(DEFAULT))))
-        .toList();
-  }
 
   /** Returns the names of the clusters that have addresses. The configuration may be invalid. */
   public static Set<String> callable(Config config) {
@@ -59,28 +49,6 @@ public record RemoteClusterSettings(
           });
     }
     return names;
-  }
-
-  private static RemoteClusterSettings of(String name, Config section) {
-    ClientFiles tls = ClientFiles.from(section);
-    return new RemoteClusterSettings(
-        name,
-        section.getStringList("addresses").stream()
-            .map(HostPort::parse)
-            .flatMap(Optional::stream)
-            .distinct()
-            .toList(),
-        nonEmpty(section, "server-name"),
-        tls,
-        Set.copyOf(section.getStringList("exports")),
-        section.getString("client-name"),
-        nonEmpty(section, "client-authority-file")
-            .map(Path::of)
-            .or(() -> tls.files().authorities()));
-  }
-
-  private static Optional<String> nonEmpty(Config section, String key) {
-    return Optional.of(section.getString(key)).filter(text -> !text.isEmpty());
   }
 
   /** Returns the path of this cluster's section. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.membership.formation.HostPort;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -45,7 +45,7 @@ public record TextRule(String expected, Predicate<String> matches, boolean secre
   /** The address of a seed node. */
   static final TextRule SEED =
       new TextRule(
-          "host:port with a port from 1 to 65535", text -> HostPort.parse(text).isPresent());
+          "host:port with a port from 1 to 65535", text -> HostNames.address(text).isPresent());
 
   /** The name of a cluster. */
   static final TextRule CLUSTER =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.formation.HostPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ class RemoteClusterKeysTest {
     Findings findings = new Findings();
 
     List<RemoteClusterSettings> clusters =
-        RemoteClusterSettings.all(LoadedSettings.load(config, Map.of(), findings).config());
+        LoadedSettings.load(config, Map.of(), findings).features().remoteClusters();
 
     assertThat(findings.errors()).isEmpty();
     assertThat(RemoteClusterSettings.callable(config)).containsExactly("west");

@@ -13,6 +13,7 @@ import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.durable.DurableNode;
 import io.actormesh.runtime.durable.NodeDeduplication;
@@ -23,7 +24,6 @@ import io.actormesh.runtime.fault.FaultSetup;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.keyed.KeyedActors;
 import io.actormesh.runtime.keyed.KeyedDefinition;
-import io.actormesh.runtime.keyed.KeyedSettings;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.runtime.state.StoringService;
 import java.time.Duration;
@@ -289,26 +289,17 @@ public final class KeyedServices {
 
   /** Returns the settings of a service. The entities of a topic are passivated early. */
   private KeyedSettings settings(ServiceContract<?> contract) {
-    KeyedSettings all = settings();
+    KeyedSettings all = node.keyed();
     return contract.protocol().equals(TopicProtocol.Command.class)
         ? new KeyedSettings(
             all.partitions(), TopicProtocol.IDLE_AFTER, all.maxActors(), all.callsPerKey())
         : all;
   }
 
-  private KeyedSettings settings() {
-    Config keyed = node.application().getConfig("actormesh.keyed");
-    return new KeyedSettings(
-        keyed.getInt("partitions"),
-        keyed.getDuration("idle-after"),
-        keyed.getInt("max-actors"),
-        keyed.getInt("calls-per-key"));
-  }
-
   /** Starts the shard region of a service. Blocks until Pekko has started its sharding actors. */
   private ActorRef startRegion(String name, KeyedService service) {
     Config sharding = PekkoDefaults.section(node.application(), "pekko.cluster.sharding");
-    MoveLimit limit = new MoveLimit(settings().partitions(), node.settings().drain().timeout());
+    MoveLimit limit = new MoveLimit(node.keyed().partitions(), node.settings().drain().timeout());
     Config overrides =
         SHARDING_OVERRIDES.withValue(
             "rebalance-interval", fromAnyRef(PartitionAllocation.REBALANCE_INTERVAL));

@@ -9,7 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.runtime.keyed.KeyedSettings;
+import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.keyed.PartitionOwnership;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;

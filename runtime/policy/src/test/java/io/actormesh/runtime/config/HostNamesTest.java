@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HostPortTest {
+class HostNamesTest {
 
   @ParameterizedTest
   @ValueSource(
       strings = {"10.0.0.1:7355", "node-1.mesh.svc:1", "[::1]:65535", "[fe80::1%eth0]:7355", "a:1"})
   void parseAndToStringRoundTrip(String text) {
-    assertThat(HostPort.parse(text)).hasValueSatisfying(hp -> assertThat(hp).hasToString(text));
+    assertThat(HostNames.address(text)).hasValueSatisfying(hp -> assertThat(hp).hasToString(text));
   }
 
   @ParameterizedTest
@@ -34,6 +34,6 @@ class HostPortTest {
         "host:123456789"
       })
   void rejectsInvalidText(String text) {
-    assertThat(HostPort.parse(text)).isEmpty();
+    assertThat(HostNames.address(text)).isEmpty();
   }
 }

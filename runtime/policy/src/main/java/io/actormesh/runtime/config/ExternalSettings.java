@@ -1,16 +1,13 @@
-package io.actormesh.runtime.external;
+package io.actormesh.runtime.config;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.formation.DiscoveredNodes;
+import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.apache.pekko.discovery.Lookup;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -20,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param service the name under which the service is configured
  * @param discovery the name of the Pekko Discovery method that finds the service
- * @param lookup the query that is passed to the discovery method
+ * @param query the parts of the query that is passed to the discovery method
  * @param port the port for addresses that the lookup returns without one
  * @param secure whether the service is called over HTTPS
  * @param tls the client certificate and trusted CAs for HTTPS
@@ -43,7 +40,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record ExternalSettings(
     String service,
     String discovery,
-    Lookup lookup,
+    Query query,
     int port,
     boolean secure,
     ClientFiles tls,
@@ -58,27 +55,29 @@ public record ExternalSettings(
     Optional<String> serverName,
     String healthCheck,
     boolean http2,
-    List<ExternalInstance> endpoints) {
+    List<Endpoint> endpoints) {
 
-  private static final String DEFAULT = "default";
+  /**
+   * The configured parts of a lookup.
+   *
+   * @param name the name to look up, or empty for the name of the service
+   */
+  public record Query(Optional<String> name, Optional<String> portName, String protocol) {}
 
-  /** Returns the names of the services that have a section in {@code actormesh.external}. */
-  public static Set<String> configured(Config external) {
-    Set<String> names = new TreeSet<>(external.root().keySet());
-    names.remove(DEFAULT);
-    return names;
-  }
+  /** An element of the static list of instances. */
+  public record Endpoint(
+      HostPort address, String zone, String version, int weight, Map<String, String> labels) {}
 
   /**
    * Returns the configured server name, or the service's host name if its addresses come from DNS A
    * or AAAA records. Otherwise returns empty, because the lookup result provides the host names.
    */
-  Optional<String> hostName() {
+  public Optional<String> hostName() {
     if (serverName.isPresent() || !endpoints.isEmpty()) {
       return serverName;
     }
-    return discovery.equals(DiscoveredNodes.DNS) && lookup.getPortName().isEmpty()
-        ? Optional.of(lookup.serviceName())
+    return discovery.equals(DiscoveredNodes.DNS) && query.portName().isEmpty()
+        ? Optional.of(query.name().orElse(service))
         : Optional.empty();
   }
 
@@ -89,70 +88,27 @@ public record ExternalSettings(
     return tls.files().authorities();
   }
 
-  /**
-   * Reads the settings of a service. A service without a section uses the default settings.
-   *
-   * @param external the {@code actormesh.external} section
-   */
-  public static ExternalSettings of(Config external, String service) {
-    Config config = external.getConfig(DEFAULT);
-    if (!service.equals(DEFAULT) && external.root().containsKey(service)) {
-      config = external.getObject('"' + service + '"').toConfig().withFallback(config);
-    }
-    boolean secure = config.getString("scheme").equals("https");
-    int port = config.getInt("port");
-    boolean autoMaxInFlight = config.getString("max-in-flight").equals("auto");
-    return new ExternalSettings(
-        service,
-        discovery(config.getString("discovery")),
-        lookup(config, service),
-        port == 0 ? (secure ? 443 : 80) : port,
-        secure,
-        ClientFiles.from(config),
-        config.getDuration("lookup-interval"),
-        config.getDuration("connect-timeout"),
-        config.getDuration("deadline"),
-        !"reference.conf".equals(config.getValue("deadline").origin().resource()),
-        config.getInt("max-attempts"),
-        autoMaxInFlight ? DefaultLimits.JVM.externalCalls() : config.getInt("max-in-flight"),
-        autoMaxInFlight,
-        config.getBytes("max-reply"),
-        nonEmpty(config, "server-name"),
-        config.getString("health-check"),
-        config.getBoolean("http2"),
-        config.getConfigList("endpoints").stream().map(ExternalInstance::read).toList());
-  }
-
-  private static String discovery(String method) {
-    return switch (method) {
-      case "consul" -> DiscoveredNodes.CONSUL;
-      case "dns" -> DiscoveredNodes.DNS;
-      default -> method;
-    };
-  }
-
-  private static Lookup lookup(Config config, String service) {
-    Lookup byName = Lookup.create(nonEmpty(config, "name").orElse(service));
-    return nonEmpty(config, "port-name")
-        .map(port -> byName.withPortName(port).withProtocol(config.getString("protocol")))
+  /** Returns the query for the discovery method. */
+  public Lookup lookup() {
+    Lookup byName = Lookup.create(query.name().orElse(service));
+    return query
+        .portName()
+        .map(name -> byName.withPortName(name).withProtocol(query.protocol()))
         .orElse(byName);
   }
 
-  private static Optional<String> nonEmpty(Config config, String key) {
-    return Optional.of(config.getString(key)).filter(Predicate.not(String::isEmpty));
-  }
-
   /** Returns whether other settings differ at most in the elements of a static list. */
-  boolean differsOnlyInEndpoints(ExternalSettings other) {
+  public boolean differsOnlyInEndpoints(ExternalSettings other) {
     return endpoints.isEmpty() == other.endpoints.isEmpty()
-        && withoutEndpoints().equals(other.withoutEndpoints());
+        && withoutEndpoints(service).equals(other.withoutEndpoints(service));
   }
 
-  private ExternalSettings withoutEndpoints() {
+  /** Returns these settings for the given service, without the static list. */
+  ExternalSettings withoutEndpoints(String name) {
     return new ExternalSettings(
-        service,
+        name,
         discovery,
-        lookup,
+        query,
         port,
         secure,
         tls,

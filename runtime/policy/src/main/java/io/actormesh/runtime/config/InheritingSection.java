@@ -1,0 +1,56 @@
+package io.actormesh.runtime.config;
+
+import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.membership.tls.CredentialFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A section with a name of the user's choice, whose missing keys come from the section {@code
+ * default}.
+ */
+record InheritingSection(StrictConfig own, StrictConfig defaults) {
+
+  static final String DEFAULT = "default";
+
+  /** Returns the section that has the value of a key. */
+  StrictConfig of(String key) {
+    own.declare(key);
+    return own.has(key) ? own : defaults;
+  }
+
+  int integer(String key, int min, int max) {
+    return of(key).integer(key, min, max);
+  }
+
+  Duration duration(String key, Duration min, Duration max) {
+    return of(key).duration(key, min, max);
+  }
+
+  String string(String key, TextRule rule) {
+    return of(key).string(key, rule);
+  }
+
+  Optional<String> optionalString(String key, TextRule rule) {
+    return of(key).optionalString(key, rule);
+  }
+
+  List<String> stringList(String key, TextRule rule) {
+    return of(key).stringList(key, rule);
+  }
+
+  /** Reads the optional client certificate and the trusted CAs. */
+  ClientFiles clientFiles(Duration minReloadInterval) {
+    Optional<Path> certificate = optionalString("certificate-file", TextRule.PATH).map(Path::of);
+    Optional<Path> key = optionalString("key-file", TextRule.PATH).map(Path::of);
+    return new ClientFiles(
+        new CredentialFiles(
+            certificate.filter(any -> key.isPresent()),
+            key.filter(any -> certificate.isPresent()),
+            optionalString("authority-file", TextRule.PATH).map(Path::of),
+            false),
+        duration("reload-interval", minReloadInterval, Duration.ofDays(1)));
+  }
+}
