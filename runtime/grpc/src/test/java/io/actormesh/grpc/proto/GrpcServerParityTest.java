@@ -12,6 +12,7 @@ import io.actormesh.grpc.client.GrpcCode;
 import io.actormesh.grpc.client.GrpcException;
 import io.actormesh.grpc.metadata.GrpcMetadata;
 import io.actormesh.grpc.metadata.GrpcReply;
+import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.grpc.StatusError;
 import io.actormesh.testkit.MeshCluster;
@@ -49,6 +50,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.javadsl.Source;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -124,7 +126,7 @@ class GrpcServerParityTest {
                     node.expose(CONTRACT);
                   } else {
                     node.host(CONTRACT, GrpcServerParityTest::service);
-                    node.host(UNCONFIGURED, GrpcServerParityTest::service);
+                    node.host(UNCONFIGURED, GrpcServerParityTest::reportingItsDeadline);
                   }
                 })
             .start();
@@ -176,6 +178,21 @@ class GrpcServerParityTest {
                                         .setAggregatedPayloadSize(count)
                                         .build()));
           }
+          return Behaviors.same();
+        });
+  }
+
+  /** Replies to an upload with the minutes that remain until its deadline. */
+  private static Behavior<Command> reportingItsDeadline() {
+    return Behaviors.receiveMessage(
+        command -> {
+          long nanos = CallContext.current().orElseThrow().deadlineNanos() - System.nanoTime();
+          ((StreamingInputCall) command)
+              .replyTo()
+              .tell(
+                  StreamingInputCallResponse.newBuilder()
+                      .setAggregatedPayloadSize((int) Duration.ofNanos(nanos).toMinutes())
+                      .build());
           return Behaviors.same();
         });
   }
@@ -328,16 +345,12 @@ class GrpcServerParityTest {
   void builtInDeadlineDoesNotLimitAnUploadOnAChannelToAnActor() {
     var count = new CompletableFuture<Integer>();
     Channel channel = GrpcChannel.of(mesh.node(0).client(UNCONFIGURED), mesh.node(0).system());
-    StreamObserver<StreamingInputCallRequest> upload = upload(channel, count);
-    upload.onNext(StreamingInputCallRequest.getDefaultInstance());
 
-    await()
-        .during(Duration.ofSeconds(6))
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> !count.isDone());
-    upload.onCompleted();
+    upload(channel, count).onCompleted();
 
-    assertThat(count).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(1);
+    assertThat(count)
+        .succeedsWithin(Duration.ofSeconds(30), InstanceOfAssertFactories.INTEGER)
+        .isGreaterThan(60);
   }
 
   private static StreamObserver<StreamingInputCallRequest> upload(
