@@ -12,9 +12,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.AuthenticationCredentialsNotFoundException;
@@ -37,6 +40,9 @@ final class SpringSecurity implements SecurityIntegration {
 
   private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
 
+  private static final Logger LOG = LoggerFactory.getLogger(SpringSecurity.class);
+
+  private final AtomicBoolean globalHolderLogged = new AtomicBoolean();
   private final @Nullable SecurityContextHolderStrategy configured;
 
   SpringSecurity(BeanFactory beans) {
@@ -74,6 +80,10 @@ final class SpringSecurity implements SecurityIntegration {
     SecurityContextHolderStrategy holder = holder();
     if (holder.getClass().getSimpleName().equals("GlobalSecurityContextHolderStrategy")) {
       // All threads share one user, so concurrent handlers would see each other's callers.
+      if (globalHolderLogged.compareAndSet(false, true)) {
+        LOG.warn(
+            "Handlers do not see the user of their call, because Spring Security's context holder strategy is MODE_GLOBAL. Use the default strategy, MODE_THREADLOCAL.");
+      }
       return () -> {};
     }
     Supplier<SecurityContext> previous = holder.getDeferredContext();
