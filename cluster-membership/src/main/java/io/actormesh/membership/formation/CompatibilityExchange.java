@@ -134,8 +134,7 @@ public final class CompatibilityExchange {
 
   /**
    * Returns whether a node of an earlier release considers this node a reachable member. A reply
-   * from the first release always counts as a confirmation. Fails if no reply arrives within 3
-   * seconds.
+   * from Preview 1 always counts as a confirmation. Fails if no reply arrives within 3 seconds.
    */
   public CompletionStage<Boolean> confirmsMembership(Address node, NodeId self, long holdMillis) {
     return send(

@@ -99,7 +99,7 @@ final class JoinCheck {
       required = List.of(node);
     }
     sources.add(node);
-    // A node of the first release reports no member list.
+    // A node of Preview 1 reports no member list.
     if (!result.members().isEmpty()) {
       required = result.reachableMembers().stream().filter(other -> !other.equals(self)).toList();
       names = result.known().members();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Separates a policy from the fields that a later release added to it. The first release (commit
- * d3ca69f) cannot read a policy from Distributed Data if it has unknown fields, so these fields are
- * replicated in a separate entry.
+ * Separates a policy from the fields that a later release added to it. Preview 1 cannot read a
+ * policy from Distributed Data if it has unknown fields, so these fields are replicated in a
+ * separate entry.
  */
 final class NewerFields {
 
@@ -18,9 +18,7 @@ final class NewerFields {
         || policy.revisions().stream().anyMatch(revision -> !revision.more().isEmpty());
   }
 
-  /**
-   * Returns the policy without the fields of later releases, so that the first release can read it.
-   */
+  /** Returns the policy without the fields of later releases, so that Preview 1 can read it. */
   static StoredPolicy strip(StoredPolicy policy) {
     List<PolicyRevision> revisions =
         policy.revisions().stream()

@@ -10,10 +10,10 @@ import java.io.IOException;
 /**
  * Reads and writes stored policies as JSON.
  *
- * <p>Version 1 is the format of the first release (commit d3ca69f) and has no {@code format} field.
- * Later releases can add fields without changing the version, because nodes of this and later
- * releases preserve unknown fields. A format that older releases must reject has to declare {@code
- * "format": 2}. {@code docs/operations/upgrades.md} lists all versions.
+ * <p>Version 1 is the format of Preview 1 and has no {@code format} field. Later releases can add
+ * fields without changing the version, because nodes of this and later releases preserve unknown
+ * fields. A format that older releases must reject has to declare {@code "format": 2}. {@code
+ * docs/operations/upgrades.md} lists all versions.
  */
 final class PolicyJson {
 
