@@ -1,10 +1,10 @@
 import { Chart } from "./chart";
 import { FailureList, hasFailed } from "./failures";
-import { count, failureRate, latency, plural, rate, tick } from "./format";
+import { failureRate, latency, plural, rate, tick } from "./format";
 import { Graph } from "./graph";
 import { coverageNote, record } from "./history";
 import { useLive } from "./live";
-import { Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
+import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
 import { markUnresponsive, type NodeStatus } from "./status";
 import type { Failure, ServiceTraffic, Traffic } from "./types";
 
@@ -59,7 +59,7 @@ function Stats({ traffic, nodes }: { traffic: Traffic; nodes: NodeStatus[] }) {
   const available = traffic.services.filter((service) => service.ready > 0).length;
   return (
     <dl class="strip">
-      <Stat name="Calls per second" value={rate(calls.callsPerSecond)} more={`${count(calls.inFlight)} in flight`} />
+      <CallStat calls={calls} />
       <FailureStat calls={calls} />
       <Stat name="99th percentile" value={latency(calls.p99Micros)} more={`median ${latency(calls.p50Micros)}`} />
       <Stat

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { allowTokenPrompt } from "./api";
 import type { Live } from "./live";
-import { duration, failureRate, rate, share } from "./format";
+import { count, duration, failureRate, rate, share } from "./format";
 import type { Calls } from "./types";
 
 /** The visual style of a status: healthy, needs attention, failed, or neutral. */
@@ -58,6 +58,12 @@ export function FailureRatio({ calls }: { calls: Calls }) {
 /** The current percentage of calls that the service deliberately rejects. */
 export function Rejected({ calls }: { calls: Calls }) {
   return <>{share(calls.rejectedPerSecond, calls.callsPerSecond)}</>;
+}
+
+/** A summary statistic with the call rate, and with the rate of attempts if calls are being retried. */
+export function CallStat({ calls }: { calls: Calls }) {
+  const attempts = calls.attemptsPerSecond > calls.callsPerSecond ? `, ${rate(calls.attemptsPerSecond)} attempts per second` : "";
+  return <Stat name="Calls per second" value={rate(calls.callsPerSecond)} more={`${count(calls.inFlight)} in flight${attempts}`} />;
 }
 
 /** A summary statistic with the percentage of failed calls and the rates of failed and rejected calls. */

@@ -5,7 +5,7 @@ import { KeysPanel } from "./keys";
 import { useLive } from "./live";
 import { REJECTED } from "./failures";
 import { Limits } from "./limits";
-import { Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
+import { CallStat, Empty, FailureRatio, FailureStat, Loaded, Missing, Panel, Rejected, Stat, State, Table } from "./parts";
 import { PolicyPanel } from "./policy";
 import type { Calls, Endpoint, Service as ServicePage } from "./types";
 
@@ -69,7 +69,7 @@ function Stats({ service }: { service: ServicePage }) {
   const ready = service.endpoints.filter((endpoint) => endpoint.excluded === "").length;
   return (
     <dl class="strip">
-      <Stat name="Calls per second" value={rate(calls.callsPerSecond)} more={`${count(calls.inFlight)} in flight`} />
+      <CallStat calls={calls} />
       <FailureStat calls={calls} />
       <Stat name="Median" value={latency(calls.p50Micros)} />
       <Stat name="99th percentile" value={latency(calls.p99Micros)} />

@@ -82,6 +82,7 @@ final class FailuresCommand implements Callable<Integer> {
 
   private void printFailure(JsonNode failure) {
     long similarCount = failure.path("alike").asLong();
+    String phase = failure.path("phase").asText();
     context.println(
         TextFormats.duration(failure.path("millisAgo").asLong())
             + " ago  "
@@ -94,6 +95,7 @@ final class FailuresCommand implements Callable<Integer> {
             + TextFormats.text(failure, "code")
             + " after "
             + TextFormats.latency(failure, "elapsedMicros")
+            + (phase.isEmpty() ? "" : " in phase " + phase)
             + (similarCount == 0 ? "" : " (and " + similarCount + " similar)"));
     context.println("  " + TextFormats.text(failure, "message"));
     TextFormats.list(failure.path("attempts"))

@@ -1,6 +1,7 @@
 package io.actormesh.meshctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "get",
     description = {
-      "Shows the effective settings of a service and the source of each value.",
+      "Shows the effective settings of a service, the source of each value, and the values that differ between its hosts.",
       "Without a service name, lists the policies that were set at run time."
     })
 final class PolicyGetCommand implements Callable<Integer> {
@@ -33,8 +34,13 @@ final class PolicyGetCommand implements Callable<Integer> {
       context.show(
           context.newClient().execute(AdminRequest.get("policies")).body(), this::printPolicies);
     } else {
-      AdminRequest request = AdminRequest.get("policies", service);
-      context.show(context.newClient().execute(request).body(), this::printSettings);
+      AdminClient client = context.newClient();
+      ObjectNode policy = client.execute(AdminRequest.get("policies", service)).body().deepCopy();
+      // Preview 4 and earlier do not have this route.
+      client
+          .find(AdminRequest.get("policies", service, "differences"))
+          .ifPresent(found -> policy.setAll((ObjectNode) found));
+      context.show(policy, this::printSettings);
     }
     return ExitStatus.SUCCESS.code();
   }
@@ -73,8 +79,25 @@ final class PolicyGetCommand implements Callable<Integer> {
     } else {
       context.println(table);
     }
+    printDifferences(response);
     context.println("");
     context.println("Revision " + response.path("revision").asText());
+  }
+
+  private void printDifferences(JsonNode response) {
+    Table table = Table.of("SETTING", "NODES", "VALUE");
+    for (JsonNode each : response.path("differences")) {
+      table.row(
+          TextFormats.text(each, "setting"),
+          String.join(", ", TextFormats.list(each.path("nodes"))),
+          TextFormats.text(each, "value"));
+    }
+    if (!table.isEmpty()) {
+      context.println("");
+      context.println("! The configuration differs between the nodes that host " + service + ":");
+      context.println(table);
+    }
+    context.printMissingNodes(response);
   }
 
   private void addRows(Table table, String prefix, JsonNode values) {

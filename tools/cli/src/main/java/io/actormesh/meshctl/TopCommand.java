@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
     description = {
       "Shows the call rate, failure rate and latency of each service on each node, refreshed every"
           + " second.",
-      "Rates cover the last 10 seconds. Application errors count as rejected, not as failed."
+      "Rates cover the last 10 seconds. Application errors count as rejected, not as failed. A retried call counts once, and its retries count as attempts."
     })
 final class TopCommand implements Callable<Integer> {
 
@@ -73,7 +73,8 @@ final class TopCommand implements Callable<Integer> {
             ">P50",
             ">P99",
             ">IN FLIGHT",
-            ">REJECTED/S");
+            ">REJECTED/S",
+            ">ATTEMPTS/S");
     for (JsonNode row : response.path("rows")) {
       if (service.isEmpty() || service.equals(row.path("service").asText())) {
         JsonNode calls = row.path("calls");
@@ -86,7 +87,8 @@ final class TopCommand implements Callable<Integer> {
             TextFormats.latency(calls, "p50Micros"),
             TextFormats.latency(calls, "p99Micros"),
             TextFormats.text(calls, "inFlight"),
-            TextFormats.rate(calls, "rejectedPerSecond"));
+            TextFormats.rate(calls, "rejectedPerSecond"),
+            calls.has("attemptsPerSecond") ? TextFormats.rate(calls, "attemptsPerSecond") : "-");
       }
     }
     if (context.shell().terminal()) {

@@ -441,8 +441,8 @@ class MeshctlTest {
     assertThat(node.meshctl("top", "-n", "1").out())
         .isEqualTo(
             """
-            SERVICE  NODE  CALLS/S  FAILED/S  FAILED  P50  P99  IN FLIGHT  REJECTED/S
-            cart     a         4.0         0   0.0 %    -    -          0         3.0
+            SERVICE  NODE  CALLS/S  FAILED/S  FAILED  P50  P99  IN FLIGHT  REJECTED/S  ATTEMPTS/S
+            cart     a         4.0         0   0.0 %    -    -          0         3.0           -
 
             """);
     assertThat(node.meshctl("graph").out()).containsPattern("cart +4.0 +0 +- +- +0 +3.0\n");

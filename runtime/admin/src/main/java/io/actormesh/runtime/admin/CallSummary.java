@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param failed the number of failed calls, including rejected calls
  * @param rejected the number of calls that the service deliberately rejected with an application
  *     error
+ * @param attemptsPerSecond the rate of calls and of their retries
  * @param p50Micros the median latency of recent calls, or null if no call completed recently
  * @param p99Micros the 99th percentile latency of recent calls, or null if no call completed
  *     recently
@@ -27,6 +28,7 @@ record CallSummary(
     Map<String, Long> failures,
     long inFlight,
     double callsPerSecond,
+    double attemptsPerSecond,
     double failuresPerSecond,
     double rejectedPerSecond,
     @Nullable Double p50Micros,
@@ -34,7 +36,18 @@ record CallSummary(
     long requestBytes,
     long replyBytes) {
 
+  /** Returns a summary whose rates count each call once, with its final outcome. */
   static CallSummary of(List<EdgeReport> edges) {
+    return of(edges, sumDoubles(edges, EdgeReport::retriedPerSecond));
+  }
+
+  /** Returns the summary of an endpoint, for which every attempt is a call. */
+  static CallSummary ofEndpoint(List<EdgeReport> edges) {
+    return of(edges, 0);
+  }
+
+  private static CallSummary of(List<EdgeReport> edges, double retriedPerSecond) {
+    double attemptsPerSecond = sumDoubles(edges, EdgeReport::callsPerSecond);
     Map<String, Long> failures = new TreeMap<>();
     edges.forEach(edge -> edge.failures().forEach((code, n) -> failures.merge(code, n, Long::sum)));
     LatencyDistribution recent =
@@ -45,8 +58,9 @@ record CallSummary(
         failures.getOrDefault(FailureCode.REJECTED.code(), 0L),
         failures,
         sum(edges, EdgeReport::inFlight),
-        sumDoubles(edges, EdgeReport::callsPerSecond),
-        sumDoubles(edges, EdgeReport::failuresPerSecond),
+        Math.max(0, attemptsPerSecond - retriedPerSecond),
+        attemptsPerSecond,
+        Math.max(0, sumDoubles(edges, EdgeReport::failuresPerSecond) - retriedPerSecond),
         sumDoubles(edges, EdgeReport::rejectedPerSecond),
         LatencyHistograms.percentile(recent, 0.5),
         LatencyHistograms.percentile(recent, 0.99),

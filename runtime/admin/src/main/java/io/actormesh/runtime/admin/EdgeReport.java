@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 /**
  * The statistics of one call graph edge (caller, operation, endpoint), as exchanged between nodes.
+ * Each attempt counts as a call.
  *
  * @param caller the calling service or node
  * @param service the called service
@@ -21,6 +22,8 @@ import java.util.TreeMap;
  * @param failuresPerSecond the failure rate over the last 10 s
  * @param rejectedPerSecond the rate of application errors (included in the failure rate), or 0 if
  *     the node runs a version that does not report it
+ * @param retriedPerSecond the rate of failed attempts that did not end their call, or 0 if the node
+ *     runs a version that does not report it
  * @param requestBytes the total size of the encoded requests
  * @param replyBytes the total size of the encoded replies
  * @param recent the histogram of recent latencies, in the format of {@link
@@ -37,6 +40,7 @@ public record EdgeReport(
     double callsPerSecond,
     double failuresPerSecond,
     double rejectedPerSecond,
+    double retriedPerSecond,
     long requestBytes,
     long replyBytes,
     List<Long> recent) {
@@ -60,6 +64,7 @@ public record EdgeReport(
         edge.recent().callsPerSecond(),
         edge.recent().failuresPerSecond(),
         edge.recent().rejectedPerSecond(),
+        edge.recent().retriedPerSecond(),
         edge.requestBytes(),
         edge.replyBytes(),
         edge.recent().latency().sparse());

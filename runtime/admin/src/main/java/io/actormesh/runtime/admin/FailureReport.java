@@ -1,11 +1,14 @@
 package io.actormesh.runtime.admin;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.Decision;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * @param fix the suggested fix
  * @param started whether an instance started to process the call: {@code NO}, {@code MAYBE} or
  *     {@code YES}
+ * @param phase the phase in which the deadline expired, or an empty string for any other failure
  * @param elapsedMicros the time from the start of the call to its failure
  * @param traceId the trace ID, or an empty string if the call was not traced
  * @param attempts a short description of each attempt, in order
@@ -39,6 +43,7 @@ public record FailureReport(
     String message,
     String fix,
     String started,
+    String phase,
     long elapsedMicros,
     String traceId,
     List<String> attempts,
@@ -47,6 +52,8 @@ public record FailureReport(
     long alike) {
 
   public FailureReport {
+    // Reports from Preview 4 and earlier have no phase.
+    phase = requireNonNullElse(phase, "");
     attempts = List.copyOf(attempts);
     candidates = List.copyOf(candidates);
   }
@@ -65,6 +72,7 @@ public record FailureReport(
         detail.message(),
         detail.code().fix(),
         detail.started().name(),
+        call.phase() == null ? "" : call.phase().name().toLowerCase(Locale.ROOT),
         call.elapsedNanos() / 1000,
         call.traceId(),
         detail.attempts().stream().map(FailureReport::describe).toList(),
@@ -100,6 +108,7 @@ public record FailureReport(
         meaning + "The details require an admin token with the write role.",
         fix,
         started,
+        phase,
         elapsedMicros,
         traceId,
         attempts,

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.admin;
 
-import io.actormesh.runtime.check.FindingCode;
 import io.actormesh.runtime.check.MeshCheck;
 import io.actormesh.runtime.check.MeshFinding;
 import io.actormesh.runtime.check.MeshSnapshot;
@@ -8,14 +7,18 @@ import io.actormesh.runtime.check.ServiceSnapshot;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
 import io.actormesh.runtime.telemetry.LimitHolders;
+import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs a mesh check by sampling the statistics of all nodes at least twice and comparing the
@@ -39,17 +42,20 @@ final class MeshCheckRun {
   private static final int MIN_SAMPLE_SIZE = 100;
 
   private final MeshView mesh;
+  private final MeshHistory history;
   private final Supplier<CompletionStage<MeshStats>> sampler;
   private final ConsumerAdmin consumers;
   private final Executor executor;
 
   MeshCheckRun(
       MeshView mesh,
+      MeshHistory history,
       Supplier<CompletionStage<MeshStats>> sampler,
       ConsumerAdmin consumers,
       Executor executor) {
     this.consumers = consumers;
     this.mesh = mesh;
+    this.history = history;
     this.sampler = sampler;
     this.executor = executor;
   }
@@ -73,7 +79,8 @@ final class MeshCheckRun {
                           each.code(),
                           each.severity(),
                           each.about(),
-                          LimitHolders.withoutKey(each.explanation()),
+                          StuckHandlerWarning.withoutDetails(
+                              LimitHolders.withoutKey(each.explanation())),
                           each.fix()))
               .toList());
     }
@@ -88,8 +95,19 @@ final class MeshCheckRun {
   }
 
   private Result result(MeshSnapshot snapshot, Listing listing) {
-    List<MeshFinding> findings = MeshCheck.of(snapshot.withConsumers(listing));
+    List<MeshFinding> findings =
+        MeshCheck.of(snapshot.withConsumers(listing).withLost(lostNodes()));
     return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
+  }
+
+  private Map<String, Instant> lostNodes() {
+    return history.timeline().stream()
+        .filter(event -> event.state().equals("lost"))
+        .collect(
+            Collectors.toMap(
+                NodeEvent::node,
+                event -> Instant.parse(event.at()).truncatedTo(ChronoUnit.SECONDS),
+                (earlier, later) -> later));
   }
 
   private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {
@@ -107,11 +125,10 @@ final class MeshCheckRun {
       MeshStats before, MeshStats after, Instant requestedAt, int round) {
     boolean connecting = round < MAX_IDLE_ROUNDS && mesh.probeLinks();
     MeshSnapshot snapshot = MeshSnapshots.of(mesh, before, after, requestedAt);
-    List<MeshFinding> findings = MeshCheck.of(snapshot);
     boolean inconclusive =
         snapshot.services().stream()
-            .filter(service -> service.calls() > 0 || round < MAX_IDLE_ROUNDS)
-            .anyMatch(service -> needsMoreCalls(service, after, findings));
+            .filter(service -> service.calls().total() > 0 || round < MAX_IDLE_ROUNDS)
+            .anyMatch(service -> needsMoreCalls(service, after));
     // Sampling stops if a node did not respond, because every further round would wait for the
     // request to that node to time out.
     return (connecting || inconclusive) && round < MAX_ROUNDS && after.missing().isEmpty()
@@ -119,13 +136,10 @@ final class MeshCheckRun {
         : CompletableFuture.completedStage(snapshot);
   }
 
-  private static boolean needsMoreCalls(
-      ServiceSnapshot service, MeshStats stats, List<MeshFinding> findings) {
-    return service.calls() < MIN_SAMPLE_SIZE
-        && (!service.failed().isEmpty() || MeshSnapshots.hasRecentFailures(service.name(), stats))
-        && findings.stream()
-            .filter(
-                each -> each.code() == FindingCode.FAILURES || each.code() == FindingCode.LIMITS)
-            .noneMatch(each -> each.about().equals("service " + service.name()));
+  private static boolean needsMoreCalls(ServiceSnapshot service, MeshStats stats) {
+    return service.calls().total() < MIN_SAMPLE_SIZE
+        && (!service.calls().failed().isEmpty()
+            || MeshSnapshots.hasRecentFailures(service.name(), stats))
+        && !MeshCheck.isFailing(service);
   }
 }

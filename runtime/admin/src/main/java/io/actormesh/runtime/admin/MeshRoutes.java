@@ -49,7 +49,8 @@ final class MeshRoutes {
     this.mesh = mesh;
     this.localStats = localStats;
     this.peers = peers;
-    this.meshCheck = new MeshCheckRun(mesh, () -> peers.collect(TIMEOUT), consumers, executor);
+    this.meshCheck =
+        new MeshCheckRun(mesh, history, () -> peers.collect(TIMEOUT), consumers, executor);
     this.executor = executor;
   }
 
@@ -69,6 +70,7 @@ final class MeshRoutes {
         view(
             "/mesh/v1/services/{name}/mirrored",
             (request, name) -> mirrored(name, request.getUri().path())),
+        view("/mesh/v1/policies/{name}/differences", this::differences),
         statistics("/mesh/v1/graph", (scope, stats) -> GraphPage.of(mesh, scope, stats)),
         statistics("/mesh/v1/top", TopPage::of),
         redacted("/mesh/v1/check", meshCheck::run, result -> result.withoutData()),
@@ -190,6 +192,17 @@ final class MeshRoutes {
     return mesh.service(service).isPresent()
         ? renderAsync(() -> ok(Map.of("mirrored", mesh.mirrored(service))))
         : CompletableFuture.completedStage(unknownService(mesh, service, path));
+  }
+
+  private CompletionStage<HttpResponse> differences(HttpRequest request, String service) {
+    if (mesh.policy(service).isEmpty()) {
+      return CompletableFuture.completedStage(
+          unknownService(mesh, service, request.getUri().path()));
+    }
+    return withStats(
+        request,
+        (scope, stats) ->
+            ok(Map.of("differences", stats.differences(service), "missing", stats.missing())));
   }
 
   private CompletionStage<HttpResponse> withStats(

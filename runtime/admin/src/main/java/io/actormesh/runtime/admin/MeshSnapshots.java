@@ -1,11 +1,11 @@
 package io.actormesh.runtime.admin;
 
-import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.check.IngressCounts;
+import io.actormesh.runtime.check.MeshCheck;
 import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.NodeSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.LatencyDistribution;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,42 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts the statistics of all nodes into a snapshot for {@code MeshCheck} to evaluate. */
 final class MeshSnapshots {
 
-  /** The failure codes of calls rejected by a limit. */
-  private static final Set<FailureCode> LIMIT_CODES =
-      Set.of(
-          FailureCode.CALLER_LIMIT,
-          FailureCode.RATE_LIMIT,
-          FailureCode.QUEUE_FULL,
-          FailureCode.OVERLOADED,
-          FailureCode.NO_CREDIT,
-          FailureCode.TOO_MANY_STREAMS,
-          FailureCode.MOVING_LIMIT);
-
-  /**
-   * The failure codes that indicate a fault in the mesh or the service, rather than an invalid or
-   * canceled call.
-   */
-  private static final Set<FailureCode> FAILURE_CODES =
-      Set.of(
-          FailureCode.NO_ROUTE,
-          FailureCode.INCOMPATIBLE,
-          FailureCode.SERVICE_FAILED,
-          FailureCode.SERVICE_STOPPED,
-          FailureCode.UNHANDLED,
-          FailureCode.ENDPOINT_LOST,
-          FailureCode.DEADLINE,
-          FailureCode.NOT_READABLE,
-          FailureCode.REPLY_NOT_SERIALIZABLE,
-          FailureCode.REPLY_NOT_READABLE,
-          FailureCode.REPLY_TOO_LARGE,
-          FailureCode.DRAINING,
-          FailureCode.MOVING,
-          FailureCode.INTERNAL);
+  /** The time for which a node that starts or leaves is not expected to respond. */
+  private static final Duration TRANSITION = Duration.ofMinutes(1);
 
   private static final Set<String> LEAVING_STATUSES = Set.of("leaving", "exiting", "down");
 
@@ -66,13 +38,22 @@ final class MeshSnapshots {
   static MeshSnapshot of(MeshView mesh, MeshStats before, MeshStats after, Instant requestedAt) {
     Instant now = mesh.now();
     List<NodeView> nodes = mesh.nodes();
-    MeshStats previous = commonNodes(before, after);
+    List<ServiceSummary> hosted = mesh.services();
+    Set<String> names = hosted.stream().map(ServiceSummary::name).collect(Collectors.toSet());
     MeshStats current = commonNodes(after, before);
+    CallDeltas calls = new CallDeltas(commonNodes(before, after), current, names);
+    Stream<ServiceSnapshot> absent =
+        calls
+            .calledServices()
+            .filter(name -> !names.contains(name))
+            .map(name -> service(mesh, new ServiceSummary(name, 0, 0, 0, false), calls, current))
+            .filter(MeshCheck::isFailing);
     return new MeshSnapshot(
         nodes.stream().filter(NodeView::self).map(NodeView::name).findFirst().orElse(""),
         now,
         nodes.stream().map(node -> node(mesh, node, after, requestedAt, now)).toList(),
-        mesh.services().stream().map(each -> service(mesh, each, previous, current)).toList(),
+        Stream.concat(hosted.stream().map(each -> service(mesh, each, calls, current)), absent)
+            .toList(),
         after.nodes().stream().map(node -> ingress(node, before)).toList());
   }
 
@@ -118,7 +99,21 @@ final class MeshSnapshots {
         Instant.parse(node.since()).truncatedTo(ChronoUnit.SECONDS),
         findNode(stats, node.name())
             .map(each -> report(each, requestedAt, now))
-            .orElse(NodeSnapshot.Report.NONE));
+            .orElse(NodeSnapshot.Report.NONE),
+        isInTransition(node, stats, requestedAt));
+  }
+
+  private static boolean isInTransition(NodeView node, MeshStats stats, Instant requestedAt) {
+    Instant since = Instant.parse(node.since());
+    if (since.isBefore(requestedAt.minus(TRANSITION)) || node.member().equals("down")) {
+      return false;
+    }
+    boolean settled = node.state().equals("READY") && node.member().equals("up");
+    // A node can join or become ready while the check waits for the statistics.
+    boolean late =
+        findNode(stats, node.name()).isEmpty()
+            && (since.isAfter(requestedAt) || !stats.missing().contains(node.name()));
+    return node.member().equals("exiting") || (node.reachable() && (!settled || late));
   }
 
   private static NodeSnapshot.Report report(NodeStats node, Instant requestedAt, Instant now) {
@@ -135,7 +130,8 @@ final class MeshSnapshots {
         certificates,
         condition.policies(),
         condition.refusedPolicies(),
-        node.warnings().stream().map(each -> each.check() + ": " + each.reason()).toList());
+        node.warnings().stream().map(each -> each.check() + ": " + each.reason()).toList(),
+        condition.diagnostics().databaseProblem());
   }
 
   /**
@@ -151,21 +147,23 @@ final class MeshSnapshots {
   }
 
   private static ServiceSnapshot service(
-      MeshView mesh, ServiceSummary service, MeshStats before, MeshStats after) {
+      MeshView mesh, ServiceSummary service, CallDeltas calls, MeshStats stats) {
+    String name = service.name();
+    boolean keyed =
+        mesh.service(name).stream()
+            .flatMap(view -> view.endpoints().stream())
+            .anyMatch(endpoint -> endpoint.labels().containsKey(HeldPartitions.LABEL));
     return new ServiceSnapshot(
-        service.name(),
+        name,
         service.instances(),
         service.ready(),
         service.panic(),
-        mesh.schemas(service.name()),
-        Math.max(
-            0,
-            edges(after, service).mapToLong(EdgeReport::calls).sum()
-                - edges(before, service).mapToLong(EdgeReport::calls).sum()),
-        failureDeltas(service, LIMIT_CODES, before, after),
-        failureDeltas(service, FAILURE_CODES, before, after),
-        medians(service.name(), after),
-        mesh.injectsFaults(service.name()));
+        mesh.schemas(name),
+        calls.outcomes(name),
+        medians(name, stats),
+        mesh.injectsFaults(name),
+        keyed,
+        stats.differences(name));
   }
 
   /**
@@ -188,25 +186,6 @@ final class MeshSnapshots {
     return medians;
   }
 
-  private static Map<String, Long> failureDeltas(
-      ServiceSummary service, Set<FailureCode> failures, MeshStats before, MeshStats after) {
-    Map<String, Long> counts = new HashMap<>();
-    for (FailureCode failure : failures) {
-      long count = count(after, service, failure) - count(before, service, failure);
-      if (count > 0) {
-        counts.put(failure.code(), count);
-      }
-    }
-    return counts;
-  }
-
-  private static long count(MeshStats stats, ServiceSummary service, FailureCode failure) {
-    return stats.nodes().stream()
-        .map(node -> node.condition().failedCalls().getOrDefault(service.name(), Map.of()))
-        .mapToLong(codes -> codes.getOrDefault(failure.code(), 0L))
-        .sum();
-  }
-
   /** Returns whether any recent attempt to call the service has failed. */
   static boolean hasRecentFailures(String service, MeshStats stats) {
     return stats.nodes().stream()
@@ -215,13 +194,5 @@ final class MeshSnapshots {
             edge ->
                 edge.service().equals(service)
                     && edge.failuresPerSecond() > edge.rejectedPerSecond());
-  }
-
-  private static Stream<EdgeReport> edges(MeshStats stats, ServiceSummary service) {
-    return stats.nodes().stream()
-        .flatMap(node -> node.edges().stream())
-        .filter(edge -> edge.service().equals(service.name()))
-        // Mirrored calls are excluded, because no caller waits for their results.
-        .filter(edge -> !MeshCaller.isMirror(edge.caller()));
   }
 }

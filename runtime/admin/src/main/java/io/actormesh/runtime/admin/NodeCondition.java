@@ -17,6 +17,7 @@ import java.util.Map;
  * @param refusedRequests the number of requests rejected by an ingress limit, by failure code
  * @param failedCalls the number of outgoing calls that failed after all attempts, by service and
  *     failure code
+ * @param diagnostics the data from which a mesh check finds causes
  */
 public record NodeCondition(
     long clockMillis,
@@ -25,11 +26,20 @@ public record NodeCondition(
     Map<String, List<String>> refusedPolicies,
     long requests,
     Map<String, Long> refusedRequests,
-    Map<String, Map<String, Long>> failedCalls) {
+    Map<String, Map<String, Long>> failedCalls,
+    NodeDiagnostics diagnostics) {
 
   /** The placeholder for a node that does not report its status. */
   static final NodeCondition NONE =
-      new NodeCondition(0, Map.of(), Map.of(), Map.of(), 0, Map.of(), Map.of());
+      new NodeCondition(
+          0,
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          0,
+          Map.of(),
+          Map.of(),
+          NodeDiagnostics.ofEarlierRelease(Map.of()));
 
   public NodeCondition {
     certificates = Map.copyOf(certificates);
@@ -38,5 +48,6 @@ public record NodeCondition(
     // Reports from nodes that run an older version omit these fields, so they may be null.
     refusedRequests = refusedRequests == null ? Map.of() : Map.copyOf(refusedRequests);
     failedCalls = failedCalls == null ? Map.of() : Map.copyOf(failedCalls);
+    diagnostics = diagnostics == null ? NodeDiagnostics.ofEarlierRelease(failedCalls) : diagnostics;
   }
 }

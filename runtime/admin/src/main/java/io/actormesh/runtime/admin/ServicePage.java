@@ -91,6 +91,6 @@ record ServicePage(
             .filter(instance -> instance.instance() == view.instance())
             .findFirst();
     return new Endpoint(
-        view, CallSummary.of(endpointEdges), hosted.map(InstanceSummary::of).orElse(null));
+        view, CallSummary.ofEndpoint(endpointEdges), hosted.map(InstanceSummary::of).orElse(null));
   }
 }

@@ -31,12 +31,22 @@ final class ExpiringCertificates {
   private static boolean expiresSoon(
       NodeSnapshot node, Map.Entry<String, Instant> certificate, Instant now) {
     Instant expiry = certificate.getValue();
-    // Nodes that run the first Actormesh release report a certificate named "links" but never warn
-    // about its expiry, so a fixed warning period applies to that certificate.
+    // Preview 1 reports a certificate named "links" but never warns about its expiry.
     Duration leadTime = certificate.getKey().equals("links") ? WARNING_PERIOD : Duration.ZERO;
     return !expiry.isAfter(now.plus(leadTime))
-        || node.reported().warnings().stream()
-            .anyMatch(text -> text.contains("expires at " + expiry));
+        || node.reported().warnings().stream().anyMatch(text -> isAbout(text, certificate));
+  }
+
+  /** Returns whether this check reports the certificate that a node's warning is about. */
+  static boolean reports(String warning, NodeSnapshot node) {
+    return node.reported().certificates().entrySet().stream()
+        .anyMatch(certificate -> isAbout(warning, certificate));
+  }
+
+  /** A CA and another certificate can expire in the same second. */
+  private static boolean isAbout(String warning, Map.Entry<String, Instant> certificate) {
+    return warning.contains("expires at " + certificate.getValue())
+        && warning.contains(" CA certificate ") == certificate.getKey().endsWith(" CA");
   }
 
   private static String formatDuration(Duration remaining) {
@@ -68,6 +78,8 @@ final class ExpiringCertificates {
         // needs a restart.
         certificate.getKey().equals("links")
             ? "Replace the files configured in actormesh.cluster.tls, and restart the node."
-            : "Replace the certificate files; they are reloaded without a restart.");
+            : certificate.getKey().endsWith(" CA")
+                ? "Add the new CA certificate to the file of authorities on all nodes, and then replace the certificates that the old one signed. The files are reloaded without a restart."
+                : "Replace the certificate files; they are reloaded without a restart.");
   }
 }

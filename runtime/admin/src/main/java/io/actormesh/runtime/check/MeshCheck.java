@@ -1,36 +1,76 @@
 package io.actormesh.runtime.check;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks the whole mesh for problems by running all checks and sorting their findings. */
+/** Checks the whole mesh for problems, and reports each of them once. */
 public final class MeshCheck {
+
+  private static final int MAX_NAMES = 10;
 
   private static final List<Function<MeshSnapshot, Stream<MeshFinding>>> CHECKS =
       List.of(
+          DatabaseOutage::of,
           UnreachableNodes::of,
+          LostNodes::of,
           UnservedServices::of,
           ContractSkew::of,
           OutdatedPolicies::of,
-          FailingCalls::of,
+          ConfigurationSkew::of,
+          IngressRejections::of,
           InjectedFaults::of,
-          SlowNodes::of,
           StalledConsumers::of,
           ExpiringCertificates::of,
           VersionSkew::of,
           ClockSkew::of,
-          LeavingNodes::of,
-          NodeWarnings::of);
+          LeavingNodes::of);
 
   private MeshCheck() {}
 
   /** Runs all checks and returns the findings, most severe first. */
   public static List<MeshFinding> of(MeshSnapshot snapshot) {
-    return CHECKS.stream()
-        .flatMap(check -> check.apply(snapshot))
+    List<Symptom> symptoms =
+        Stream.of(
+                CHECKS.stream().flatMap(check -> check.apply(snapshot)).map(Symptom::of),
+                SlowNodes.of(snapshot),
+                NodeWarnings.of(snapshot))
+            .flatMap(Function.identity())
+            .toList();
+    return mergeNodes(Incidents.of(snapshot, symptoms))
         .sorted(Comparator.comparing(MeshFinding::severity))
         .toList();
+  }
+
+  /** Returns whether enough calls to a service have failed to report it. */
+  public static boolean isFailing(ServiceSnapshot service) {
+    return Incident.isFailing(service);
+  }
+
+  /** Merges the findings that differ only in their node. */
+  private static Stream<MeshFinding> mergeNodes(List<MeshFinding> findings) {
+    Map<MeshFinding, List<String>> subjects = new LinkedHashMap<>();
+    for (MeshFinding each : findings) {
+      MeshFinding shared = each.about().startsWith("node ") ? about(each, "") : each;
+      subjects.computeIfAbsent(shared, unused -> new ArrayList<>()).add(each.about());
+    }
+    return subjects.entrySet().stream()
+        .map(each -> about(each.getKey(), list(each.getValue().stream().distinct().toList())));
+  }
+
+  private static MeshFinding about(MeshFinding finding, String subject) {
+    return new MeshFinding(
+        finding.code(), finding.severity(), subject, finding.explanation(), finding.fix());
+  }
+
+  /** Returns at most ten names, and the number of the others. */
+  static String list(List<String> names) {
+    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 }

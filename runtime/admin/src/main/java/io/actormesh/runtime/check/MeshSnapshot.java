@@ -1,8 +1,10 @@
 package io.actormesh.runtime.check;
 
 import io.actormesh.runtime.events.admin.ConsumerAdmin.Listing;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A snapshot of the whole mesh, which is the input of a mesh check.
@@ -10,9 +12,10 @@ import java.util.List;
  * @param observer the name of the node that took the snapshot
  * @param now the time of the snapshot according to the observer's clock
  * @param nodes all members of the mesh
- * @param services all services that are hosted by at least one member
+ * @param services all services that a member hosts, or whose calls have failed
  * @param ingresses the ingress request counts of the nodes that responded
  * @param consumers the registered event consumers
+ * @param lost the time at which each node was last removed without a drain
  */
 public record MeshSnapshot(
     String observer,
@@ -20,26 +23,41 @@ public record MeshSnapshot(
     List<NodeSnapshot> nodes,
     List<ServiceSnapshot> services,
     List<IngressCounts> ingresses,
-    Listing consumers) {
+    Listing consumers,
+    Map<String, Instant> lost) {
+
+  /** A rolling update counts as stalled if no node has changed its state for this long. */
+  private static final Duration STALLED_UPDATE = Duration.ofMinutes(30);
 
   public MeshSnapshot {
     nodes = List.copyOf(nodes);
     services = List.copyOf(services);
     ingresses = List.copyOf(ingresses);
+    lost = Map.copyOf(lost);
   }
 
-  /** Creates a snapshot without consumers. */
+  /** Creates a snapshot without consumers and lost nodes. */
   public MeshSnapshot(
       String observer,
       Instant now,
       List<NodeSnapshot> nodes,
       List<ServiceSnapshot> services,
       List<IngressCounts> ingresses) {
-    this(observer, now, nodes, services, ingresses, Listing.EMPTY);
+    this(observer, now, nodes, services, ingresses, Listing.EMPTY, Map.of());
   }
 
   /** Returns a copy with the given consumers. */
   public MeshSnapshot withConsumers(Listing registered) {
-    return new MeshSnapshot(observer, now, nodes, services, ingresses, registered);
+    return new MeshSnapshot(observer, now, nodes, services, ingresses, registered, lost);
+  }
+
+  /** Returns a copy with the given lost nodes. */
+  public MeshSnapshot withLost(Map<String, Instant> lostNodes) {
+    return new MeshSnapshot(observer, now, nodes, services, ingresses, consumers, lostNodes);
+  }
+
+  /** Returns whether a node has changed its state so recently that an update may be in progress. */
+  boolean mayBeUpdating() {
+    return nodes.stream().anyMatch(node -> node.since().isAfter(now.minus(STALLED_UPDATE)));
   }
 }

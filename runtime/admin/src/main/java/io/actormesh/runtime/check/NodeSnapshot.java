@@ -15,6 +15,8 @@ import java.util.Map;
  * @param leaving whether the node is leaving the mesh
  * @param since the time at which the node entered its current state
  * @param reported the status that the node reported, or {@link Report#NONE} if it did not respond
+ * @param inTransition whether the node has just started or is leaving normally, so that it may not
+ *     respond
  */
 public record NodeSnapshot(
     String name,
@@ -23,10 +25,23 @@ public record NodeSnapshot(
     List<String> lostBy,
     boolean leaving,
     Instant since,
-    Report reported) {
+    Report reported,
+    boolean inTransition) {
 
   public NodeSnapshot {
     lostBy = List.copyOf(lostBy);
+  }
+
+  /** Creates the snapshot of a node that is expected to respond. */
+  public NodeSnapshot(
+      String name,
+      String version,
+      boolean reachable,
+      List<String> lostBy,
+      boolean leaving,
+      Instant since,
+      Report reported) {
+    this(name, version, reachable, lostBy, leaving, since, reported, false);
   }
 
   /**
@@ -39,6 +54,7 @@ public record NodeSnapshot(
    * @param policies the effective revision of each policy, keyed by policy name
    * @param rejectedPolicies the reasons why the node rejected a policy, keyed by policy name
    * @param warnings the node's warnings, which do not affect readiness
+   * @param databaseProblem the reason why the database is unavailable, or an empty string
    */
   public record Report(
       boolean responded,
@@ -46,11 +62,23 @@ public record NodeSnapshot(
       Map<String, Instant> certificates,
       Map<String, Long> policies,
       Map<String, List<String>> rejectedPolicies,
-      List<String> warnings) {
+      List<String> warnings,
+      String databaseProblem) {
 
     /** The placeholder for a node that did not respond. */
     public static final Report NONE =
         new Report(false, Duration.ZERO, Map.of(), Map.of(), Map.of(), List.of());
+
+    /** Creates the report of a node without a database problem. */
+    public Report(
+        boolean responded,
+        Duration clockAhead,
+        Map<String, Instant> certificates,
+        Map<String, Long> policies,
+        Map<String, List<String>> rejectedPolicies,
+        List<String> warnings) {
+      this(responded, clockAhead, certificates, policies, rejectedPolicies, warnings, "");
+    }
 
     public Report {
       certificates = Map.copyOf(certificates);

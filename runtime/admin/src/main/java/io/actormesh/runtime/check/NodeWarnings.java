@@ -1,82 +1,111 @@
 package io.actormesh.runtime.check;
 
+import io.actormesh.runtime.telemetry.LimitHolders;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Converts the warnings of individual nodes into findings. */
 final class NodeWarnings {
 
-  private static final String STUCK = StuckHandlerWarning.CHECK + ": ";
-  private static final String LIMITS = "limits: ";
-  private static final String ACCESS = "access: ";
-  private static final String HANDOFF = "handoff: ";
+  /** The checks whose warnings only repeat a database outage. */
+  private static final Set<String> USE_DATABASE = Set.of("state", "consumers", "topics", "views");
+
+  // Nodes of all releases exchange their warnings as text.
+  private static final Pattern STUCK_SERVICE =
+      Pattern.compile(" of service (\\S+) ha(?:s|ve) been stuck");
+  private static final Pattern MOVING_SERVICE =
+      Pattern.compile("partition \\d+ of (\\S+) is overdue");
+  private static final Pattern HOLDING_SERVICE =
+      Pattern.compile("(?s).* ([^ /]+)(?:/\\S+)? holds ");
 
   private NodeWarnings() {}
 
-  static Stream<MeshFinding> of(MeshSnapshot snapshot) {
+  static Stream<Symptom> of(MeshSnapshot snapshot) {
     return snapshot.nodes().stream()
         .flatMap(
             node ->
                 node.reported().warnings().stream()
-                    .filter(warning -> !isCertificateWarning(warning, node))
-                    .map(warning -> finding("node " + node.name(), warning)));
+                    .filter(warning -> !ExpiringCertificates.reports(warning, node))
+                    .filter(
+                        warning ->
+                            node.reported().databaseProblem().isEmpty()
+                                || !USE_DATABASE.contains(checkOf(warning)))
+                    .map(warning -> symptom("node " + node.name(), warning)));
   }
 
-  /**
-   * Returns whether a warning is about certificate expiry, which {@link ExpiringCertificates}
-   * reports. Such a warning contains the exact expiry time of one of the node's certificates.
-   */
-  private static boolean isCertificateWarning(String warning, NodeSnapshot node) {
-    return node.reported().certificates().values().stream()
-        .anyMatch(expiry -> warning.contains("expires at " + expiry));
+  private static String checkOf(String warning) {
+    return warning.substring(0, Math.max(0, warning.indexOf(": ")));
   }
 
-  private static MeshFinding stuck(String node, String warning) {
-    String fix =
-        StuckHandlerWarning.isExclusive(warning)
-            ? "The entity or singleton is unavailable until its handler returns. End what the"
-                + " handler waits for, or restart "
-                + node
-                + "."
-            : "Another actor serves the calls, but the thread stays occupied. Give the blocking"
-                + " call a timeout.";
-    return new MeshFinding(FindingCode.STUCK, Severity.WARNING, node, warning, fix);
+  private static Symptom symptom(String node, String warning) {
+    String check = checkOf(warning);
+    String text = warning.substring(warning.indexOf(' ') + 1);
+    return switch (check) {
+      case StuckHandlerWarning.CHECK ->
+          about(
+              STUCK_SERVICE,
+              new MeshFinding(
+                  FindingCode.STUCK,
+                  Severity.WARNING,
+                  node,
+                  text,
+                  StuckHandlerWarning.isExclusive(text)
+                      ? "The entity or singleton is unavailable until its handler returns. End what the handler waits for, or restart "
+                          + node
+                          + "."
+                      : "Another actor serves the calls, but the thread stays occupied. Give the blocking call a timeout."));
+      case "handoff" ->
+          about(
+              MOVING_SERVICE,
+              new MeshFinding(
+                  FindingCode.HANDOFF,
+                  Severity.WARNING,
+                  node,
+                  text,
+                  "CHECK-STUCK shows the blocked handler once its timeout has passed. If it does not return, restart the node."));
+      case "limits" ->
+          about(
+              HOLDING_SERVICE,
+              new MeshFinding(
+                  FindingCode.CAPACITY,
+                  Severity.INFO,
+                  node,
+                  text,
+                  LimitHolders.namesKey(text)
+                      ? "An entity handles one call at a time, so more nodes or a drain do not help. Speed up its handler, spread its work over several keys, or limit the rate per key with a quota."
+                      : "Find out why the holder's calls are slow or numerous. If they are legitimate, add capacity or raise the limit."));
+      case "access" ->
+          Symptom.of(
+              new MeshFinding(
+                  FindingCode.ACCESS,
+                  Severity.INFO,
+                  node,
+                  text,
+                  "Add the rule, unless the exemption is intended."));
+      case "heap" ->
+          Symptom.of(
+              new MeshFinding(
+                  FindingCode.HEAP,
+                  Severity.WARNING,
+                  node,
+                  text,
+                  "Take a heap dump with 'jcmd <pid> GC.heap_dump <file>', and restart the node. If the dump shows no leak, raise -Xmx."));
+      default ->
+          Symptom.of(
+              new MeshFinding(
+                  FindingCode.WARNING,
+                  Severity.WARNING,
+                  node,
+                  warning,
+                  "See the node's log for details."));
+    };
   }
 
-  private static MeshFinding finding(String node, String warning) {
-    if (warning.startsWith(STUCK)) {
-      return stuck(node, warning.substring(STUCK.length()));
-    }
-    if (warning.startsWith(ACCESS)) {
-      return new MeshFinding(
-          FindingCode.ACCESS,
-          Severity.INFO,
-          node,
-          warning.substring(ACCESS.length()),
-          "Add the rule, unless the exemption is intended.");
-    }
-    if (warning.startsWith(HANDOFF)) {
-      return new MeshFinding(
-          FindingCode.HANDOFF,
-          Severity.WARNING,
-          node,
-          warning.substring(HANDOFF.length()),
-          "CHECK-STUCK shows the blocked handler once its timeout has passed. If it does not"
-              + " return, restart the node.");
-    }
-    return warning.startsWith(LIMITS)
-        ? new MeshFinding(
-            FindingCode.CAPACITY,
-            Severity.INFO,
-            node,
-            warning.substring(LIMITS.length()),
-            "Find out why the holder's calls are slow or numerous. If they are legitimate, add"
-                + " capacity or raise the limit.")
-        : new MeshFinding(
-            FindingCode.WARNING,
-            Severity.WARNING,
-            node,
-            warning,
-            "See the node's log for details.");
+  private static Symptom about(Pattern service, MeshFinding finding) {
+    Matcher matcher = service.matcher(finding.explanation());
+    return Symptom.of(finding).in(matcher.find() ? matcher.group(1) : "");
   }
 }

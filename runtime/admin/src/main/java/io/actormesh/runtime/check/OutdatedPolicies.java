@@ -42,7 +42,7 @@ final class OutdatedPolicies {
                   + "'."));
     }
     long nodeRevision = node.reported().policies().getOrDefault(policy, 0L);
-    return nodeRevision >= latest
+    return nodeRevision >= latest || node.inTransition()
         ? Stream.empty()
         : Stream.of(
             finding(

@@ -25,13 +25,15 @@ public final class SlowNodes {
 
   private SlowNodes() {}
 
-  static Stream<MeshFinding> of(MeshSnapshot snapshot) {
+  static Stream<Symptom> of(MeshSnapshot snapshot) {
     return snapshot.services().stream().flatMap(SlowNodes::of);
   }
 
-  private static Stream<MeshFinding> of(ServiceSnapshot service) {
+  private static Stream<Symptom> of(ServiceSnapshot service) {
     return find(service.name(), service.medianMicros()).entrySet().stream()
-        .map(node -> finding(node.getKey(), node.getValue()));
+        .map(
+            node ->
+                Symptom.of(finding(node.getKey(), node.getValue(), service)).in(service.name()));
   }
 
   /**
@@ -70,22 +72,25 @@ public final class SlowNodes {
   private static String describe(String service, double micros, double others) {
     return String.format(
         Locale.ROOT,
-        "The recent median latency of %s is %.0f ms on this node and %.1f ms on the other nodes."
-            + " Calls are routed to the other nodes where possible.",
+        "The recent median latency of %s is %.0f ms on this node and %.1f ms on the other nodes.",
         service,
         micros / 1000,
         others / 1000);
   }
 
-  private static MeshFinding finding(String node, String explanation) {
+  private static MeshFinding finding(String node, String explanation, ServiceSnapshot service) {
     return new MeshFinding(
         FindingCode.SLOW,
         Severity.WARNING,
         "node " + node,
-        explanation,
-        "Check the node's CPU usage, GC pauses and the service's downstream calls. If the node"
-            + " stays slow, drain it: meshctl drain "
-            + node
-            + ".");
+        explanation
+            + (service.keyed() ? "" : " Calls are routed to the other nodes where possible."),
+        service.keyed()
+            ? "A drain would only move a slow entity. Run 'meshctl tap --service "
+                + service.name()
+                + "' to see the slow calls, and check the node's CPU usage and GC pauses."
+            : "Check the node's CPU usage, GC pauses and the service's downstream calls. If the node stays slow, drain it: meshctl drain "
+                + node
+                + ".");
   }
 }

@@ -15,7 +15,9 @@ final class StalledConsumers {
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
     return Stream.concat(
-        snapshot.consumers().missing().entrySet().stream().map(StalledConsumers::unchecked),
+        snapshot.consumers().missing().entrySet().stream()
+            .filter(failure -> DatabaseOutage.of(snapshot).findAny().isEmpty())
+            .map(StalledConsumers::unchecked),
         snapshot.consumers().consumers().stream()
             .map(Registered::status)
             .flatMap(consumer -> of(consumer, consumer.oldestPendingAge(snapshot.now()))));

@@ -9,7 +9,9 @@ final class UnreachableNodes {
   private UnreachableNodes() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
-    return snapshot.nodes().stream().flatMap(node -> of(node).stream());
+    return snapshot.nodes().stream()
+        .filter(node -> !node.inTransition())
+        .flatMap(node -> of(node).stream());
   }
 
   private static Optional<MeshFinding> of(NodeSnapshot node) {

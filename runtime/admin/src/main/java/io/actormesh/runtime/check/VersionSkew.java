@@ -1,8 +1,5 @@
 package io.actormesh.runtime.check;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -10,9 +7,6 @@ import java.util.stream.Stream;
 
 /** Finds nodes that run different application versions. */
 final class VersionSkew {
-
-  /** A rolling update is considered stalled if no node has changed its state for this long. */
-  private static final Duration STALLED_UPDATE_THRESHOLD = Duration.ofMinutes(30);
 
   private VersionSkew() {}
 
@@ -32,12 +26,7 @@ final class VersionSkew {
         nodes.entrySet().stream()
             .map(each -> each.getKey() + " on " + each.getValue())
             .collect(Collectors.joining("; "));
-    Instant latest =
-        snapshot.nodes().stream()
-            .map(NodeSnapshot::since)
-            .max(Comparator.naturalOrder())
-            .orElse(snapshot.now());
-    boolean updating = latest.isAfter(snapshot.now().minus(STALLED_UPDATE_THRESHOLD));
+    boolean updating = snapshot.mayBeUpdating();
     return Stream.of(
         new MeshFinding(
             FindingCode.VERSIONS,

@@ -776,6 +776,19 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/History'}
         default: {$ref: '#/components/responses/Problem'}
+  /mesh/v1/policies/{name}/differences:
+    get:
+      summary: List the configured settings of a service that differ between its hosts
+      parameters:
+      - {$ref: '#/components/parameters/Service'}
+      - {$ref: '#/components/parameters/Scope'}
+      responses:
+        '200':
+          description: Each value of the settings that differ.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Differences'}
+        default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/policies/{name}/rollback:
     post:
       summary: Roll back a policy to an earlier revision
@@ -944,7 +957,7 @@ components:
     Calls:
       type: object
       properties:
-        calls: {type: integer, description: The number of completed calls.}
+        calls: {type: integer, description: The number of completed attempts.}
         failed: {type: integer, description: 'The number of failed calls, including calls that the service rejected.'}
         rejected: {type: integer, description: The number of calls that the service deliberately rejected with
             StatusReply.error.}
@@ -953,7 +966,9 @@ components:
           additionalProperties: {type: integer}
           description: The number of failed calls by failure code.
         inFlight: {type: integer, description: The number of calls in flight.}
-        callsPerSecond: {type: number, description: The call rate over the last 10 s.}
+        callsPerSecond: {type: number, description: 'The call rate over the last 10 s. A retried call counts once, except at
+            an endpoint.'}
+        attemptsPerSecond: {type: number, description: The rate of calls and of their retries over the last 10 s.}
         failuresPerSecond: {type: number, description: 'The rate of failed calls over the last 10 s, including rejected calls.'}
         rejectedPerSecond: {type: number, description: The rate of rejected calls over the last 10 s.}
         p50Micros:
@@ -964,8 +979,8 @@ components:
           description: The 99th percentile latency of recent calls in microseconds, or null if no call completed recently.
         requestBytes: {type: integer, description: The total size of the encoded requests in bytes.}
         replyBytes: {type: integer, description: The total size of the encoded replies in bytes.}
-      required: [calls, failed, rejected, failures, inFlight, callsPerSecond, failuresPerSecond, rejectedPerSecond, p50Micros,
-        p99Micros, requestBytes, replyBytes]
+      required: [calls, failed, rejected, failures, inFlight, callsPerSecond, attemptsPerSecond, failuresPerSecond,
+        rejectedPerSecond, p50Micros, p99Micros, requestBytes, replyBytes]
       description: Aggregated call statistics.
     Node:
       type: object
@@ -1490,6 +1505,8 @@ components:
                 type: string
                 enum: ['NO', MAYBE, 'YES']
                 description: Whether an instance started to process the call. If the value is NO, the call is safe to retry.
+              phase: {type: string, description: 'The phase in which the deadline expired (unsent, sent, queued or running),
+                  or an empty string for any other failure.'}
               elapsedMicros: {type: integer, description: The time from the start of the call to its failure in microseconds.}
               traceId: {type: string, description: 'The trace ID, or an empty string if the call was not traced.'}
               attempts:
@@ -1605,6 +1622,26 @@ components:
         revision: {type: integer, description: 'The current revision, for use in If-Match. It is 0 if the policy was never
             changed at runtime.'}
       required: [revision]
+    Differences:
+      type: object
+      properties:
+        differences:
+          type: array
+          items:
+            type: object
+            properties:
+              setting: {type: string, description: 'The key, such as access.rules.'}
+              value: {type: string, description: 'The value, or "(default)" if the nodes do not set it.'}
+              nodes:
+                type: array
+                items: {type: string}
+                description: The nodes that have this value.
+            required: [setting, value, nodes]
+        missing:
+          type: array
+          items: {type: string}
+          description: The nodes whose data is not included because they did not respond within 2 s.
+      required: [differences, missing]
     PolicyValue:
       type: object
       properties:

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.check.IngressCounts;
+import io.actormesh.runtime.check.MeshCheck;
 import io.actormesh.runtime.check.MeshSnapshot;
 import io.actormesh.runtime.check.NodeSnapshot;
 import io.actormesh.runtime.check.ServiceSnapshot;
+import io.actormesh.runtime.telemetry.FailedCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how the input of a mesh check is derived from two consecutive samples of the statistics.
@@ -29,9 +33,9 @@ class MeshSnapshotsTest {
     ServiceSnapshot stock =
         stock(calls(edge("cart", 1000), before), calls(edge("cart", 1100), after));
 
-    assertThat(stock.calls()).isEqualTo(100);
-    assertThat(stock.rejected()).isEqualTo(Map.of("MESH-OVERLOADED", 20L));
-    assertThat(stock.failed()).isEqualTo(Map.of("MESH-DEADLINE", 50L));
+    assertThat(stock.calls().total()).isEqualTo(170);
+    assertThat(stock.calls().rejected()).isEqualTo(Map.of("MESH-OVERLOADED", 20L));
+    assertThat(stock.calls().failed()).isEqualTo(Map.of("MESH-DEADLINE", 50L));
   }
 
   @Test
@@ -41,15 +45,45 @@ class MeshSnapshotsTest {
     ServiceSnapshot stock =
         stock(calls(edge("cart", 0), Map.of()), calls(edge("cart", 100), callerErrors));
 
-    assertThat(stock.failed()).isEmpty();
-    assertThat(stock.rejected()).isEmpty();
+    assertThat(stock.calls().failed()).isEmpty();
+    assertThat(stock.calls().rejected()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cart, MESH-FORBIDDEN, true",
+    "n2, MESH-FORBIDDEN, true",
+    "ingress@n1, MESH-FORBIDDEN, false",
+    "cart, MESH-BAD-REQUEST, true",
+    "n2, MESH-BAD-REQUEST, false",
+    "ingress@n1, MESH-STATE-UNAVAILABLE, true",
+    "cart, MESH-OF-A-LATER-RELEASE, true"
+  })
+  void errorOfARequestCountsOnlyIfAServiceHasSentIt(String caller, String code, boolean counts) {
+    ServiceSnapshot stock =
+        stock(failures(), failures(new FailedCalls.Count(caller, "stock", code, 9, 0)));
+
+    assertThat(MeshCheck.isFailing(stock)).isEqualTo(counts);
+  }
+
+  @Test
+  void rareFailuresCountWhileTheyRecur() {
+    MeshStats recurring =
+        failures(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 9, 40_000));
+    MeshStats ended = failures(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 9, 0));
+
+    assertThat(MeshCheck.isFailing(stock(recurring, recurring))).isTrue();
+    assertThat(MeshCheck.isFailing(stock(ended, ended))).isFalse();
   }
 
   @Test
   void ignoresMirroredCalls() {
     String mirror = MeshCaller.mirror("n1");
 
-    assertThat(stock(calls(edge(mirror, 0), Map.of()), calls(edge(mirror, 9), Map.of())).calls())
+    assertThat(
+            stock(calls(edge(mirror, 0), Map.of()), calls(edge(mirror, 9), Map.of()))
+                .calls()
+                .total())
         .isZero();
   }
 
@@ -58,8 +92,8 @@ class MeshSnapshotsTest {
     MeshStats withFailures = calls(edge("cart", 1000), Map.of("MESH-DEADLINE", 900L));
     MeshStats noResponses = new MeshStats(List.of(), List.of("n1", "n2"));
 
-    assertThat(stock(noResponses, withFailures).calls()).isZero();
-    assertThat(stock(noResponses, withFailures).failed()).isEmpty();
+    assertThat(stock(noResponses, withFailures).calls().total()).isZero();
+    assertThat(stock(noResponses, withFailures).calls().failed()).isEmpty();
   }
 
   @Test
@@ -116,14 +150,13 @@ class MeshSnapshotsTest {
     return stats(
         node(
             List.of(),
-            new NodeCondition(clockMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), Map.of())));
+            condition(clockMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), Map.of())));
   }
 
   private static MeshStats calls(EdgeReport edge, Map<String, Long> failed) {
     Map<String, Map<String, Long>> calls = Map.of("stock", failed);
     return stats(
-        node(
-            List.of(edge), new NodeCondition(0, Map.of(), Map.of(), Map.of(), 0, Map.of(), calls)));
+        node(List.of(edge), condition(0, Map.of(), Map.of(), Map.of(), 0, Map.of(), calls)));
   }
 
   private static NodeStats node(List<EdgeReport> edges, NodeCondition condition) {
@@ -136,12 +169,46 @@ class MeshSnapshotsTest {
 
   private static NodeStats ingress(long requests, Map<String, Long> rejected) {
     return node(
-        List.of(),
-        new NodeCondition(0, Map.of(), Map.of(), Map.of(), requests, rejected, Map.of()));
+        List.of(), condition(0, Map.of(), Map.of(), Map.of(), requests, rejected, Map.of()));
+  }
+
+  /** Returns the condition of a Preview 4 node, which reports no callers. */
+  private static NodeCondition condition(
+      long clockMillis,
+      Map<String, Long> certificates,
+      Map<String, Long> policies,
+      Map<String, List<String>> refused,
+      long requests,
+      Map<String, Long> rejected,
+      Map<String, Map<String, Long>> failed) {
+    return new NodeCondition(
+        clockMillis,
+        certificates,
+        policies,
+        refused,
+        requests,
+        rejected,
+        failed,
+        NodeDiagnostics.ofEarlierRelease(failed));
+  }
+
+  private static MeshStats failures(FailedCalls.Count... counts) {
+    return stats(
+        node(
+            List.of(),
+            new NodeCondition(
+                0,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                0,
+                Map.of(),
+                Map.of(),
+                new NodeDiagnostics(List.of(counts), "", Map.of()))));
   }
 
   private static EdgeReport edge(String caller, long calls) {
     return new EdgeReport(
-        caller, "stock", "reserve", "n2/0", calls, Map.of(), 0, 0, 0, 0, 0, 0, List.of());
+        caller, "stock", "reserve", "n2/0", calls, Map.of(), 0, 0, 0, 0, 0, 0, 0, List.of());
   }
 }

@@ -3,6 +3,8 @@ package io.actormesh.runtime.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.telemetry.StuckHandlerCount;
+import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +25,7 @@ class MeshCheckTest {
       report(Duration.ZERO, Map.of(), Map.of("greeter", 3L));
   private static final NodeSnapshot A = node("a", HEALTHY);
   private static final ServiceSnapshot GREETER =
-      new ServiceSnapshot("greeter", 2, 2, false, Map.of(), 1000, Map.of(), Map.of());
+      service("greeter", 2, 2, false, Map.of(), 1000, Map.of(), Map.of());
 
   sealed interface First {}
 
@@ -82,13 +85,21 @@ class MeshCheckTest {
 
   private static ServiceSnapshot withMedianLatencies(Map<String, Double> medians) {
     return new ServiceSnapshot(
-        "greeter", 3, 3, false, Map.of(), 1000, Map.of(), Map.of(), medians, false);
+        "greeter",
+        3,
+        3,
+        false,
+        Map.of(),
+        new CallOutcomes(1000, Map.of(), Map.of(), Set.of()),
+        medians,
+        false,
+        false,
+        List.of());
   }
 
   @Test
   void serviceWithoutAvailableInstanceIsError() {
-    ServiceSnapshot none =
-        new ServiceSnapshot("stock", 2, 0, false, Map.of(), 0, Map.of(), Map.of());
+    ServiceSnapshot none = service("stock", 2, 0, false, Map.of(), 0, Map.of(), Map.of());
 
     MeshFinding found = singleFinding(List.of(A), List.of(none));
 
@@ -150,8 +161,7 @@ class MeshCheckTest {
   @Test
   void reportsFailingServiceWithFix() {
     Map<String, Long> failures = Map.of("MESH-DEADLINE", 200L, "MESH-SERVICE-FAILED", 10L);
-    ServiceSnapshot slow =
-        new ServiceSnapshot("greeter", 2, 2, false, Map.of(), 1000, Map.of(), failures);
+    ServiceSnapshot slow = service("greeter", 2, 2, false, Map.of(), 1000, Map.of(), failures);
 
     MeshFinding found = singleFinding(List.of(A), List.of(slow));
 
@@ -165,8 +175,7 @@ class MeshCheckTest {
   @Test
   void ignoresIsolatedFailures() {
     ServiceSnapshot quiet =
-        new ServiceSnapshot(
-            "greeter", 2, 2, false, Map.of(), 4, Map.of(), Map.of("MESH-DEADLINE", 2L));
+        service("greeter", 2, 2, false, Map.of(), 4, Map.of(), Map.of("MESH-DEADLINE", 2L));
 
     assertThat(check(List.of(A), List.of(quiet))).isEmpty();
   }
@@ -274,6 +283,119 @@ class MeshCheckTest {
                 assertThat(page).contains("| `" + each.code() + "` | " + each.meaning() + " |"));
   }
 
+  @Test
+  void cycleOfFailingServicesIsOneFinding() {
+    MeshFinding found =
+        singleFinding(
+            List.of(A),
+            List.of(
+                failing("b", "MESH-DEADLINE", "a"),
+                failing("a", "MESH-DEADLINE", "b", "front"),
+                failing("front", "MESH-DEADLINE")));
+
+    assertThat(found.about()).isEqualTo("service a");
+    assertThat(found.explanation()).contains("Affected callers: b, front.");
+  }
+
+  @Test
+  void independentFailuresAreSeparateFindings() {
+    List<ServiceSnapshot> services =
+        List.of(
+            failing("a", "MESH-UNHANDLED", "front"),
+            failing("b", "MESH-DEADLINE", "front"),
+            failing("front", "MESH-DEADLINE"));
+
+    assertThat(check(List.of(A), services))
+        .extracting(MeshFinding::about)
+        .containsExactly("service a", "service b");
+  }
+
+  @Test
+  void stuckHandlerIsTheCauseOfItsServicesTimeouts() {
+    String stuck =
+        StuckHandlerWarning.format(
+            new StuckHandlerCount("stock", "reserve", 1), true, Duration.ofSeconds(20), "key 'k'");
+
+    MeshFinding found =
+        singleFinding(
+            List.of(warning("a", "stuck: " + stuck)),
+            List.of(failing("stock", "MESH-DEADLINE", "cart")));
+
+    assertThat(found.code()).isEqualTo(FindingCode.STUCK);
+    assertThat(found.explanation())
+        .contains("calls to stock are failing", "Affected callers: cart.", "Cause: A handler");
+  }
+
+  @Test
+  void equalWarningsOfSeveralNodesAreOneFinding() {
+    MeshFinding found =
+        singleFinding(
+            List.of(warning("a", "consul: No response."), warning("b", "consul: No response.")),
+            List.of());
+
+    assertThat(found.about()).isEqualTo("node a, node b");
+  }
+
+  @Test
+  void lostNodeIsWarningUntilItRestartsOrFiveMinutesPass() {
+    MeshSnapshot snapshot =
+        new MeshSnapshot("a", NOW, List.of(A), List.of(), List.of())
+            .withLost(
+                Map.of(
+                    "a",
+                    NOW.minusSeconds(20),
+                    "b",
+                    NOW.minusSeconds(299),
+                    "c",
+                    NOW.minusSeconds(301)));
+
+    assertThat(MeshCheck.of(snapshot))
+        .extracting(each -> each.about() + " " + each.severity())
+        .containsExactly("node b WARNING", "node a INFO");
+  }
+
+  private static NodeSnapshot warning(String node, String text) {
+    return node(
+        node,
+        new NodeSnapshot.Report(true, Duration.ZERO, Map.of(), Map.of(), Map.of(), List.of(text)));
+  }
+
+  private static ServiceSnapshot failing(String name, String code, String... callers) {
+    return new ServiceSnapshot(
+        name,
+        1,
+        1,
+        false,
+        Map.of("a", SCHEMA),
+        new CallOutcomes(100, Map.of(), Map.of(code, 40L), Set.of(callers)),
+        Map.of(),
+        false,
+        false,
+        List.of());
+  }
+
+  private static ServiceSnapshot service(
+      String name,
+      int instances,
+      int ready,
+      boolean panic,
+      Map<String, String> schemas,
+      long calls,
+      Map<String, Long> rejected,
+      Map<String, Long> failed) {
+    return new ServiceSnapshot(
+        name,
+        instances,
+        ready,
+        panic,
+        schemas,
+        new CallOutcomes(calls, rejected, failed, Set.of()),
+        Map.of(),
+        false,
+        false,
+        List.of());
+  }
+
   private static List<MeshFinding> check(List<NodeSnapshot> nodes, List<ServiceSnapshot> services) {
     return MeshCheck.of(new MeshSnapshot("a", NOW, nodes, services, List.of()));
   }
@@ -299,11 +421,11 @@ class MeshCheckTest {
   }
 
   private static ServiceSnapshot withSchemas(Map<String, String> schemas) {
-    return new ServiceSnapshot("greeter", 2, 2, false, schemas, 0, Map.of(), Map.of());
+    return service("greeter", 2, 2, false, schemas, 0, Map.of(), Map.of());
   }
 
   private static ServiceSnapshot withRejections(long calls) {
-    return new ServiceSnapshot(
+    return service(
         "greeter", 2, 2, false, Map.of(), 1000, Map.of("MESH-OVERLOADED", calls), Map.of());
   }
 }

@@ -75,6 +75,7 @@ class StalledConsumersTest {
   }
 
   private static List<MeshFinding> check(Listing listing) {
-    return MeshCheck.of(new MeshSnapshot("a", NOW, List.of(), List.of(), List.of(), listing));
+    return MeshCheck.of(
+        new MeshSnapshot("a", NOW, List.of(), List.of(), List.of()).withConsumers(listing));
   }
 }

@@ -50,7 +50,7 @@ public final class AttemptHistory {
   }
 
   /** Returns the failed attempts in chronological order. */
-  List<Attempt> failed() {
+  public List<Attempt> failed() {
     return failed;
   }
 

@@ -122,7 +122,8 @@ public record CallExplanation(
     return map;
   }
 
-  private static double rounded(double value) {
-    return Math.round(value * 1000) / 1000.0;
+  /** Rounds a value for display. The score of an endpoint that only fails is infinite. */
+  static double rounded(double value) {
+    return Math.round(Math.min(value, 999_999) * 1000) / 1000.0;
   }
 }

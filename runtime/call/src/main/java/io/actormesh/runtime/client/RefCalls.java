@@ -144,7 +144,7 @@ final class RefCalls {
     String owner = client.defaults().owner();
     String caller = owner == null ? environment.node().name() : owner;
     CallMetrics metrics = environment.observation().metrics();
-    metrics.callFailed(service, code.code());
+    metrics.failedCalls().record(caller, service, code.code());
     EdgeStats edge = metrics.edge(caller, service, operation, CallMetrics.NO_ENDPOINT);
     edge.recordStart();
     edge.recordEnd(code, 0, 0, 0);

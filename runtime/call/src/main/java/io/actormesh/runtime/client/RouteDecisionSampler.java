@@ -57,6 +57,6 @@ final class RouteDecisionSampler {
   }
 
   private static String score(double score) {
-    return Double.isNaN(score) ? "" : ", score " + Math.round(score * 1000) / 1000.0;
+    return Double.isNaN(score) ? "" : ", score " + CallExplanation.rounded(score);
   }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the JVM for pauses, starved thread pools, blocked event loops and stuck handlers. The
- * monitor runs on a dedicated thread, so it does not depend on the threads that it observes. Each
- * problem is logged once and is reported as a warning and a metric.
+ * Monitors the JVM for pauses, a full heap, starved thread pools, blocked event loops and stuck
+ * handlers. The monitor runs on a dedicated thread, so it does not depend on the threads that it
+ * observes. Each problem is logged once and is reported as a warning and a metric.
  *
  * @hidden
  */
@@ -43,6 +44,8 @@ public final class NodeVitals implements AutoCloseable {
   private final ScheduledThreadPoolExecutor scheduler;
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private List<WatchedThreads> watchedPools = List.of();
+  private final HeapPressure heap = new HeapPressure();
+  private boolean heapLogged;
   private long lastNanos;
 
   /**
@@ -82,9 +85,23 @@ public final class NodeVitals implements AutoCloseable {
       updateDetectors();
       poolDetectors.forEach(detector -> detector.poll(elapsedNanos));
       pollHandlers(now);
+      pollHeap();
     } catch (RuntimeException e) {
       LOG.error("Failed to check for JVM pauses, starved thread pools and stuck handlers", e);
     }
+  }
+
+  private void pollHeap() {
+    Optional<String> warning = heap.warning();
+    if (!heapLogged && warning.isPresent()) {
+      LOG.warn("{} Look for a memory leak, or raise -Xmx.", warning.get());
+    }
+    heapLogged = warning.isPresent() || (heapLogged && heap.retainedRatio() > 0.8);
+  }
+
+  /** Returns a warning if the heap stays nearly full. */
+  public List<String> heapWarnings() {
+    return heap.warning().stream().toList();
   }
 
   private void pollHandlers(long nowNanos) {
@@ -133,6 +150,10 @@ public final class NodeVitals implements AutoCloseable {
         "mesh_node_stood_still_seconds",
         "Time for which the JVM has been paused, in seconds.",
         pauseDetector.pausedNanos() / 1e9);
+    out.gauge(
+        "mesh_node_heap_retained_ratio",
+        "Part of the old generation that remained in use after the last collection.",
+        heap.retainedRatio());
     Map<String, Double> waits = new TreeMap<>();
     poolDetectors.forEach(detector -> waits.put(detector.name(), detector.waitedNanos() / 1e9));
     out.gauges(

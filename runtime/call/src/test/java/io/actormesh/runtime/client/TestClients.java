@@ -33,6 +33,7 @@ import io.actormesh.runtime.stream.StreamRunner;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeSnapshot;
+import io.actormesh.runtime.telemetry.FailedCalls;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.test.VirtualTime;
 import io.actormesh.throttle.quota.QuotaNode;
@@ -48,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -242,7 +244,9 @@ public final class TestClients implements AutoCloseable {
 
   /** Returns the number of calls that failed after their last attempt, by failure code. */
   Map<String, Long> failureCounts() {
-    return metrics.failedCalls().getOrDefault("errands", Map.of());
+    return metrics.failedCalls().counts().stream()
+        .filter(count -> count.service().equals("errands"))
+        .collect(Collectors.toMap(FailedCalls.Count::code, FailedCalls.Count::count, Long::sum));
   }
 
   List<EdgeSnapshot> edges() {

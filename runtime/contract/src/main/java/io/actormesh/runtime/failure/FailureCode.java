@@ -99,7 +99,7 @@ public enum FailureCode {
       500,
       YES,
       "The service threw an exception while processing the call.",
-      "Check the serving node's log for the exception. The instance is replaced automatically."),
+      "Check the serving node's log for the exception. An actor that has stopped is replaced automatically."),
   SERVICE_STOPPED(
       "MESH-SERVICE-STOPPED",
       500,
@@ -124,7 +124,7 @@ public enum FailureCode {
       504,
       MAYBE,
       "Deadline exceeded.",
-      "Check the phase in the error message to see where the call spent its time."),
+      "Check the phase to see where the call spent its time: DeadlineExceeded.phase() returns it, and meshctl failures shows it."),
   CANCELLED(
       "MESH-CANCELLED", 499, MAYBE, "The caller canceled the call.", "No action is required."),
   NOT_SERIALIZABLE(

@@ -125,10 +125,15 @@ public final class StateHealth {
         .or(() -> hasSucceeded ? Optional.empty() : Optional.ofNullable(problem));
   }
 
+  /** Returns the reason why the last check of the database has failed, if it has. */
+  public Optional<String> outage() {
+    // The verification reports its own, more specific warning.
+    return Optional.ofNullable(problem).filter(any -> unverified.get().isEmpty());
+  }
+
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(databaseWarnings);
-    // The verification reports its own, more specific warning.
-    Optional.ofNullable(problem).filter(any -> unverified.get().isEmpty()).ifPresent(warnings::add);
+    outage().ifPresent(warnings::add);
     clockWarning.current().ifPresent(warnings::add);
     for (PersistenceStats.Snapshot stats : services.get()) {
       String suffix = " of " + stats.service() + " in the last minute";

@@ -245,8 +245,13 @@ final class CallerConnection implements Connection, ConnectionMonitor.Monitored,
     remove(call);
     recall(call);
     if (call.timeoutCause == null) {
-      CallCompletion.failed(
-          call, LinkFailure.DEADLINE, call.written, "No response from " + lane.describePeer());
+      String detail =
+          isSilent()
+              ? "No response from " + lane.describePeer()
+              : call.written
+                  ? "The deadline passed before " + lane.describePeer() + " replied"
+                  : "The deadline passed before the call was sent to " + lane.describePeer();
+      CallCompletion.failed(call, LinkFailure.DEADLINE, call.written, detail);
     } else {
       CallCompletion.refused(call, call.timeoutCause, LoadReport.NONE);
     }

@@ -18,6 +18,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
 import io.actormesh.runtime.http.ServerTls;
+import io.actormesh.runtime.policy.EffectivePolicy;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
 import io.actormesh.runtime.tap.MeshTaps;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +77,12 @@ final class AdminStart implements AdminPort {
             });
 
     NodeConditions condition =
-        new NodeConditions(node.metrics(), node.controller()::state, NodeSystem.clock());
+        new NodeConditions(
+            node.metrics(),
+            node.controller()::state,
+            () -> hooks.databaseProblem.get(),
+            this::hostedPolicies,
+            NodeSystem.clock());
 
     StatsCollector peers =
         TelemetryCollector.start(
@@ -120,6 +127,13 @@ final class AdminStart implements AdminPort {
     NodeSettings.Admin admin = node.admin();
     return AdminAccess.of(
         admin.token(), admin.tokenFile(), node.isAdminOpen(), admin.readRequiresToken());
+  }
+
+  private Stream<EffectivePolicy> hostedPolicies() {
+    return node.membership().registry().snapshot().entry(node.id()).stream()
+        .flatMap(entry -> entry.services().keySet().stream())
+        .sorted()
+        .map(node.plan().policies()::effective);
   }
 
   private LiveCallFeed startTaps() {

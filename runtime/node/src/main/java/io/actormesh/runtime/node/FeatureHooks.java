@@ -45,6 +45,10 @@ final class FeatureHooks {
   final List<Source<List<String>>> warnings = new ArrayList<>();
   final List<Function<Duration, CompletionStage<Done>>> drains = new ArrayList<>();
   final List<Runnable> removals = new ArrayList<>();
+
+  /** The reason why the node's database is unavailable, if it has one. */
+  volatile Supplier<Optional<String>> databaseProblem = Optional::empty;
+
   private final CallMetrics metrics;
 
   FeatureHooks(StartedParts started, CallMetrics metrics) {

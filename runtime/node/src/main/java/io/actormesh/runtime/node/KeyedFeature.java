@@ -25,6 +25,7 @@ record KeyedFeature(NodePersistence persistence, KeyedServices keyed) implements
         "reminder store", StopPhase.DEFAULT, persistence.reminders(), NodeReminders::whenClosed);
     hooks.readiness("state", persistence.health()::notReadyReason);
     hooks.warnings("state", persistence.health()::warnings);
+    hooks.databaseProblem = persistence.health()::outage;
     hooks.warnings("handoff", keyed::warnings);
     hooks.metrics(persistence.health()::writeMetrics);
     hooks.onLeave(keyed::handOff, keyed::stopImmediately);

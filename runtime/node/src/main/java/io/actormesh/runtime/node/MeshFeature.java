@@ -66,6 +66,7 @@ record MeshFeature(
     hooks.warnings("policies", controller::warnings);
     hooks.warnings("node", vitals::warnings);
     hooks.warnings("node", () -> deploymentWarnings);
+    hooks.warnings("heap", vitals::heapWarnings);
     hooks.warnings(StuckHandlerWarning.CHECK, vitals.stuckHandlers()::warnings);
     hooks.warnings("cluster", membership::warnings);
     hooks.metrics(vitals::writeMetrics);

@@ -78,6 +78,10 @@ final class MeshTimeline {
   }
 
   private static String state(Member member, Optional<NodeEntry> entry) {
+    // A node that has finished its drain can stop responding before the others remove it.
+    if (member.status() == MemberStatus.EXITING) {
+      return LEAVING;
+    }
     if (!member.reachable() || member.status() == MemberStatus.DOWN) {
       return "unreachable";
     }

@@ -1,12 +1,16 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.admin.NodeCondition;
+import io.actormesh.runtime.admin.NodeDiagnostics;
 import io.actormesh.runtime.controller.PolicyState;
+import io.actormesh.runtime.policy.EffectivePolicy;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Collects the data that this node contributes to the mesh-wide diagnostic checks, such as
@@ -17,8 +21,17 @@ final class NodeConditions {
   private final CallMetrics metrics;
   private final Supplier<PolicyState> policies;
   private final InstantSource clock;
+  private final Supplier<Optional<String>> databaseProblem;
+  private final Supplier<Stream<EffectivePolicy>> hostedPolicies;
 
-  NodeConditions(CallMetrics metrics, Supplier<PolicyState> policies, InstantSource clock) {
+  NodeConditions(
+      CallMetrics metrics,
+      Supplier<PolicyState> policies,
+      Supplier<Optional<String>> databaseProblem,
+      Supplier<Stream<EffectivePolicy>> hostedPolicies,
+      InstantSource clock) {
+    this.databaseProblem = databaseProblem;
+    this.hostedPolicies = hostedPolicies;
 
     this.metrics = metrics;
 
@@ -35,6 +48,11 @@ final class NodeConditions {
     PolicyState state = policies.get();
     Map<String, Long> revisions = new HashMap<>();
     state.policies().forEach((name, policy) -> revisions.put(name, policy.current().revision()));
+    NodeDiagnostics diagnostics =
+        new NodeDiagnostics(
+            metrics.failedCalls().counts(),
+            databaseProblem.get().orElse(""),
+            ConfiguredSettings.of(hostedPolicies.get()));
     return new NodeCondition(
         clock.millis(),
         certificates,
@@ -42,6 +60,7 @@ final class NodeConditions {
         state.refused(),
         metrics.ingressRequests(),
         metrics.ingressLimited(),
-        metrics.failedCalls());
+        diagnostics.failedCallsByService(),
+        diagnostics);
   }
 }

@@ -17,6 +17,7 @@ import io.actormesh.runtime.client.HedgeTimer;
 import io.actormesh.runtime.client.layer.CallLayers;
 import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.LocalSerialization;
+import io.actormesh.runtime.config.HostNameCheck;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.PortMappingCheck;
 import io.actormesh.runtime.context.LostContexts;
@@ -49,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
@@ -85,8 +87,10 @@ final class NodeParts {
   NodeParts(NodePlan plan, StartedParts started) {
     this.plan = plan;
     List<String> warnings = new ArrayList<>(NodeDirectories.takeOver(plan.settings()));
-    PortMappingCheck.check(plan.settings())
-        .ifPresent(
+    Stream.concat(
+            PortMappingCheck.check(plan.settings()).stream(),
+            HostNameCheck.check(plan.settings()).stream())
+        .forEach(
             finding ->
                 warnings.add(
                     finding.path() + ": " + finding.problem() + ". " + finding.fix() + "."));

@@ -3,10 +3,12 @@ package io.actormesh.runtime.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.admin.NodeCondition;
+import io.actormesh.runtime.admin.NodeDiagnostics;
 import io.actormesh.runtime.controller.PolicyRevision;
 import io.actormesh.runtime.controller.PolicyState;
 import io.actormesh.runtime.controller.StoredPolicy;
 import io.actormesh.runtime.telemetry.CallMetrics;
+import io.actormesh.runtime.telemetry.FailedCalls;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.test.VirtualTime;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the data that a node contributes to the mesh-wide diagnostic checks. */
@@ -40,7 +43,7 @@ class NodeConditionsTest {
     metrics.ingress("(refused)").recordStart();
     metrics.ingress("GET /orders").recordStart();
     metrics.ingressLimited("MESH-INGRESS-LIMIT");
-    metrics.callFailed("stock", "MESH-DEADLINE");
+    metrics.failedCalls().record("cart", "stock", "MESH-DEADLINE");
 
     assertThat(condition())
         .isEqualTo(
@@ -51,7 +54,11 @@ class NodeConditionsTest {
                 Map.of("greeter", List.of("no")),
                 2,
                 Map.of("MESH-INGRESS-LIMIT", 1L),
-                Map.of("stock", Map.of("MESH-DEADLINE", 1L))));
+                Map.of("stock", Map.of("MESH-DEADLINE", 1L)),
+                new NodeDiagnostics(
+                    List.of(new FailedCalls.Count("cart", "stock", "MESH-DEADLINE", 1, 0)),
+                    "",
+                    Map.of())));
   }
 
   private NodeCondition condition() {
@@ -59,6 +66,8 @@ class NodeConditionsTest {
         new StoredPolicy("greeter", List.of(new PolicyRevision(4, "{}", "ann", 1)));
     PolicyState state =
         new PolicyState(Map.of("greeter", policy), Map.of("greeter", List.of("no")));
-    return new NodeConditions(metrics, () -> state, InstantSource.fixed(NOW)).snapshot();
+    return new NodeConditions(
+            metrics, () -> state, Optional::empty, Stream::empty, InstantSource.fixed(NOW))
+        .snapshot();
   }
 }

@@ -7,7 +7,6 @@ import io.actormesh.runtime.memory.MemoryUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
@@ -58,7 +57,7 @@ public final class CallMetrics implements Metered {
   private final ReasonCounters ingressAborts = new ReasonCounters();
   private final IdempotencyStats idempotency = new IdempotencyStats();
   private final ReasonCounters ingressLimited = new ReasonCounters();
-  private final Map<String, ReasonCounters> failedCalls = new ConcurrentHashMap<>();
+  private final FailedCalls failedCalls;
   private final List<Metered> components = new CopyOnWriteArrayList<>();
   private final CertificateExpiries certificates = new CertificateExpiries();
   private final MetricSources sources = new MetricSources();
@@ -67,6 +66,7 @@ public final class CallMetrics implements Metered {
   public CallMetrics(Ticker ticker, TelemetrySettings settings) {
     this.ticker = ticker;
     this.limitHolders = new LimitHolders(ticker);
+    this.failedCalls = new FailedCalls(ticker);
     this.settings = settings;
     int limit = settings.maxEdges();
     edges = new BoundedCounters<>(limit, id -> new EdgeStats(id, ticker));
@@ -97,24 +97,8 @@ public final class CallMetrics implements Metered {
         overflowEdges.getOrCreate(new EdgeId(caller, service, operation, OTHER)), otherEdge);
   }
 
-  /**
-   * Records that an outgoing call failed after all of its attempts.
-   *
-   * @param service the called service, whose contract must be known to this node
-   * @param code the failure code, such as {@code MESH-DEADLINE}
-   */
-  public void callFailed(String service, String code) {
-    failedCalls.computeIfAbsent(service, unused -> new ReasonCounters()).count(code);
-  }
-
-  /**
-   * Returns the number of outgoing calls that failed after all attempts, by service and failure
-   * code.
-   */
-  public Map<String, Map<String, Long>> failedCalls() {
-    Map<String, Map<String, Long>> sums = new TreeMap<>();
-    failedCalls.forEach((service, codes) -> sums.put(service, codes.sums()));
-    return sums;
+  public FailedCalls failedCalls() {
+    return failedCalls;
   }
 
   /** Returns the counters of an instance that this node hosts. */
@@ -345,6 +329,7 @@ public final class CallMetrics implements Metered {
     sources.read(MetricSource.SERVER_LIMITS).forEach(limits -> limits.writeMetrics(out));
     sources.read(MetricSource.QUOTAS).forEach(quota -> quota.writeMetrics(out));
     outputs.values().forEach(output -> output.writeMetrics(out));
+    failedCalls.writeMetrics(out);
     traffic.writeMetrics(out);
     access.writeMetrics(out);
     limitHolders.writeMetrics(out);

@@ -28,6 +28,7 @@ public final class EdgeStats {
   private final Ticker ticker;
   private final StripedLongs counts = new StripedLongs(FIRST_BUCKET + LatencyBuckets.COUNT);
   private final Map<FailureCode, LongAdder> failures = new ConcurrentHashMap<>(4);
+  private final LongAdder retried = new LongAdder();
   private final RecentWindow window;
   private final StreamStats streams = new StreamStats();
   private volatile @Nullable Supplier<EdgeStats> successor;
@@ -76,6 +77,13 @@ public final class EdgeStats {
     if (code != null) {
       failureCounter(code).increment();
     }
+  }
+
+  /**
+   * Records that another attempt replaced a failed one, which was therefore not a call's outcome.
+   */
+  public void recordRetried() {
+    retried.increment();
   }
 
   /** Reverts {@link #recordStart} for an attempt that neither ran nor failed. */
@@ -147,7 +155,7 @@ public final class EdgeStats {
 
   private RecentSnapshot advanceWindow(Map<FailureCode, Long> failed, LatencyDistribution latency) {
     long rejected = failed.getOrDefault(FailureCode.REJECTED, 0L);
-    return window.advance(ticker.nowNanos(), total(failed), rejected, latency);
+    return window.advance(ticker.nowNanos(), total(failed), rejected, retried.sum(), latency);
   }
 
   /**

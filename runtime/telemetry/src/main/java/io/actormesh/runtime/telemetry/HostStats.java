@@ -144,7 +144,7 @@ public final class HostStats {
   }
 
   private RecentSnapshot advanceWindow(LatencyDistribution completed) {
-    return window.advance(ticker.nowNanos(), errors.sum(), 0, completed);
+    return window.advance(ticker.nowNanos(), errors.sum(), 0, 0, completed);
   }
 
   InstanceId id() {

@@ -65,6 +65,12 @@ public final class LimitHolders {
     // Clients choose the keys, and the sentence is printed on terminals.
     String key =
         holder.key().isEmpty() ? "" : "key '" + holder.key().replaceAll("\\p{Cc}", "?") + "' of ";
+    if (holder.capacity() == 0 && !key.isEmpty()) {
+      return "The wait for a busy key is rejecting work, and "
+          + key
+          + holder.path()
+          + " holds a queue of calls that cannot finish before their deadline.";
+    }
     return String.format(
         Locale.ROOT,
         "The limit %s (%d) is rejecting work, and %s%s holds at least %d of it.",
@@ -73,6 +79,11 @@ public final class LimitHolders {
         key,
         holder.path(),
         holder.held());
+  }
+
+  /** Returns whether one of the {@link #warnings} is about a single entity. */
+  public static boolean namesKey(String warning) {
+    return warning.contains("rejecting work, and key '");
   }
 
   /**

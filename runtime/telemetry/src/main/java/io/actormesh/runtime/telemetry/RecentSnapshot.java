@@ -6,12 +6,14 @@ package io.actormesh.runtime.telemetry;
  * @param callsPerSecond the rate of completed calls over the last 10 s
  * @param failuresPerSecond the rate of failed calls over the last 10 s, including rejected calls
  * @param rejectedPerSecond the rate of calls that the service deliberately rejected
+ * @param retriedPerSecond the rate of failed attempts that did not end their call
  * @param latency the latency histogram of the calls that completed in the last 10 to 20 s
  */
 public record RecentSnapshot(
     double callsPerSecond,
     double failuresPerSecond,
     double rejectedPerSecond,
+    double retriedPerSecond,
     LatencyDistribution latency) {
 
   /** Returns the median latency of recent calls in microseconds, or 0 if there were none. */

@@ -18,6 +18,7 @@ final class RecentWindow {
   private final long[] calls = new long[MAX_SAMPLES];
   private final long[] failures = new long[MAX_SAMPLES];
   private final long[] rejections = new long[MAX_SAMPLES];
+  private final long[] retries = new long[MAX_SAMPLES];
   private int newest;
   private int sampleCount = 1;
 
@@ -35,7 +36,7 @@ final class RecentWindow {
    * within the window.
    */
   synchronized RecentSnapshot advance(
-      long nowNanos, long failed, long rejected, LatencyDistribution latency) {
+      long nowNanos, long failed, long rejected, long retried, LatencyDistribution latency) {
     long completed = latency.count();
     if (nowNanos - newerAt >= WINDOW_NANOS) {
       older = newer;
@@ -44,6 +45,7 @@ final class RecentWindow {
     }
     if (nowNanos - timestamps[newest] >= SECOND_NANOS) {
       addSample(nowNanos, completed, failed, rejected);
+      retries[newest] = retried;
     }
     int baseline = baselineIndex(nowNanos);
     double seconds =
@@ -52,6 +54,7 @@ final class RecentWindow {
         Math.max(0, completed - calls[baseline]) / seconds,
         Math.max(0, failed - failures[baseline]) / seconds,
         Math.max(0, rejected - rejections[baseline]) / seconds,
+        Math.max(0, retried - retries[baseline]) / seconds,
         latency.since(older));
   }
 

@@ -29,8 +29,8 @@ public final class CallStats {
   }
 
   /** Counts a call that has failed and will not be retried. */
-  public void recordFailure(FailureCode code) {
-    metrics.callFailed(service, code.code());
+  public void recordFailure(String caller, FailureCode code) {
+    metrics.failedCalls().record(caller, service, code.code());
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.actormesh.runtime.client.diagnostics;
 
 import io.actormesh.runtime.failure.FailureDetail;
+import io.actormesh.runtime.failure.Phase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call that has failed and will not be retried.
@@ -10,6 +12,7 @@ import io.actormesh.runtime.failure.FailureDetail;
  * @param elapsedNanos the time from the start of the call to its failure
  * @param traceId the trace ID in hexadecimal, or an empty string if the call has no trace
  * @param detail the details of the failure
+ * @param phase the phase in which the deadline expired, or null for any other failure
  * @param suppressed the number of failures with the same code that were skipped since the previous
  *     recorded failure
  */
@@ -19,4 +22,5 @@ public record FailedCall(
     long elapsedNanos,
     String traceId,
     FailureDetail detail,
+    @Nullable Phase phase,
     long suppressed) {}

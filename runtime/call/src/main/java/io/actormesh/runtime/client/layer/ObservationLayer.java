@@ -8,11 +8,14 @@ import io.actormesh.runtime.client.CallLayer;
 import io.actormesh.runtime.client.Outcome;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.client.diagnostics.RecentFailures;
+import io.actormesh.runtime.failure.Attempt;
+import io.actormesh.runtime.failure.DeadlineExceeded;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.tap.CallTap;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.EdgeStats;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,10 +75,13 @@ final class ObservationLayer implements CallLayer {
     if (tapPublisher.hasOpenTaps()) {
       tapPublisher.publish(call, failure, ticker.nowNanos());
     }
+    if (call.history.attempts() > 1) {
+      countRetried(call);
+    }
     if (failure == null) {
       return;
     }
-    call.target.stats().recordFailure(failure.code());
+    call.target.stats().recordFailure(call.caller, failure.code());
     sampleFailure(call, failure);
     if (call.history.attempts() == 0) {
       countUnsent(call, failure.code());
@@ -95,8 +101,25 @@ final class ObservationLayer implements CallLayer {
       String traceId = call.trace == null ? "" : call.trace.traceId();
       long elapsed = now - call.startedNanos;
       failures.add(
-          new FailedCall(now, call.caller, elapsed, traceId, failure.detail(), suppressed));
+          new FailedCall(
+              now,
+              call.caller,
+              elapsed,
+              traceId,
+              failure.detail(),
+              failure instanceof DeadlineExceeded expired ? expired.phase() : null,
+              suppressed));
     }
+  }
+
+  /** Counts the failed attempts other than the last, which stands for the call. */
+  private static void countRetried(Call<?> call) {
+    List<Attempt> failed = call.history.failed();
+    int retried = Math.min(failed.size(), call.history.attempts() - 1);
+    failed.stream()
+        .limit(retried)
+        .forEach(
+            attempt -> call.target.stats().edge(call.caller, attempt.endpoint()).recordRetried());
   }
 
   private void countUnsent(Call<?> call, FailureCode code) {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.throttle.Limiter.Outcome;
@@ -101,11 +103,23 @@ public final class RunningCalls<C> {
 
   /** Returns the rejection for a call that has waited for a hot key for too long, or null. */
   public @Nullable Refusal checkTimeLeft(HostedCall<C> call) {
-    return call.behindHotKey
-            && !service.policy().throttle().shadow()
-            && call.isTooLate(service.host().ticker().nowNanos())
-        ? RefusalMessages.insufficientTime(0, load.retryAfterMillis())
-        : null;
+    if (!call.behindHotKey
+        || service.policy().throttle().shadow()
+        || !call.isTooLate(service.host().ticker().nowNanos())) {
+      return null;
+    }
+    service
+        .host()
+        .observer()
+        .onLimitHeld(
+            new LimitHolder(
+                "deadline",
+                0,
+                service.name(),
+                "",
+                requireNonNullElse(call.key, ""),
+                HOT_KEY_CALLS));
+    return RefusalMessages.insufficientTime(0, load.retryAfterMillis());
   }
 
   /** Returns the rejection for a call whose key has reached {@code keyed.calls-per-key}. */
