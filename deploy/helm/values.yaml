@@ -53,3 +53,12 @@ serviceMonitor:
   enabled: false
   labels: {}
   tlsConfig: { insecureSkipVerify: true }
+
+# The alerting rules and the dashboard. They cover every Actormesh job of a Prometheus, so enable them in one release only.
+# The labels must match the ruleSelector of your Prometheus, and the label that Grafana's sidecar looks for.
+prometheusRule:
+  enabled: false
+  labels: {}
+grafanaDashboard:
+  enabled: false
+  labels: { grafana_dashboard: "1" }

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Prerequisites;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -14,8 +15,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +96,25 @@ class HelmChartTest {
     assertThat(pod.getContainers().get(0).getVolumeMounts())
         .extracting(VolumeMount::getMountPath)
         .contains("/tmp", "/etc/db");
+  }
+
+  @Test
+  void installsTheAlertingRulesAndTheDashboard() throws Exception {
+    Path files = Path.of("../../deploy/helm/monitoring");
+    Map<String, HasMetadata> objects =
+        byKindAndName(
+            render(
+                "shop",
+                List.of("--set", "prometheusRule.enabled=true,grafanaDashboard.enabled=true")));
+
+    assertThat((GenericKubernetesResource) objects.get("PrometheusRule shop"))
+        .extracting(rule -> rule.getAdditionalProperties().get("spec"))
+        .isEqualTo(
+            new KubernetesSerialization()
+                .unmarshal(Files.readString(files.resolve("alerts.yaml")), Map.class));
+    assertThat((ConfigMap) objects.get("ConfigMap shop-dashboard"))
+        .extracting(ConfigMap::getData)
+        .isEqualTo(Map.of("actormesh.json", Files.readString(files.resolve("dashboard.json"))));
   }
 
   private static PodTemplateSpec template(Manifests manifests) {
