@@ -23,6 +23,27 @@ function sidebar() {
   return groups;
 }
 
+/** The folders of the packages whose code the site contains. */
+const packages = new Set();
+
+const recordPackages = {
+  name: 'record-packages',
+  generateBundle(options, bundle) {
+    // The server bundle only renders the pages.
+    if (options.dir.includes('.temp')) return;
+    for (const [id, { renderedLength }] of Object.values(bundle).flatMap((chunk) => Object.entries(chunk.modules ?? {}))) {
+      const folder = /^\/.*node_modules\/(@[^/]+\/)?[^/]+/.exec(id);
+      if (folder && renderedLength > 0) packages.add(folder[0]);
+    }
+  },
+};
+
+/** Returns the entry of libraries.json, from which a release completes its SBOM. */
+function library(folder) {
+  const { name, version, license } = JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
+  return { name, version, license };
+}
+
 export default {
   title: ACTORMESH_VERSION ? `Actormesh ${ACTORMESH_VERSION}` : 'Actormesh',
   description: 'A service mesh without sidecars for Java',
@@ -54,10 +75,11 @@ export default {
     search: { provider: 'local', options: { detailedView: true, miniSearch: { searchOptions: { combineWith: 'AND' } } } },
   },
   // The search index is a single large chunk, which is loaded on the first search.
-  vite: { build: { chunkSizeWarningLimit: 4096 } },
+  vite: { build: { chunkSizeWarningLimit: 4096 }, plugins: [recordPackages] },
   buildEnd({ outDir }) {
     const mermaid = 'node_modules/@mermaid-js/tiny';
     const files = [...linkedFiles, ['mermaid/mermaid.js', `${mermaid}/dist/mermaid.tiny.js`], ['mermaid/LICENSE', `${mermaid}/LICENSE`]];
     for (const [target, source] of files) fs.cpSync(source, path.join(outDir, target));
+    fs.writeFileSync(path.join(outDir, 'libraries.json'), JSON.stringify([...packages, mermaid].sort().map(library), null, 2));
   },
 };
