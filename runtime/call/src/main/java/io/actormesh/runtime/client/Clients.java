@@ -292,7 +292,7 @@ public final class Clients implements AutoCloseable {
   public void writeMetrics(MetricWriter out) {
     mirrored.forEach((service, stats) -> stats.writeMetrics(out.with("service", service)));
     hedging().stats().forEach(operation -> operation.writeMetrics(out));
-    for (DestinationCalls external : externals.values()) {
+    for (var external : externals.values()) {
       MetricWriter service = out.with("service", external.service());
       external
           .bulkhead()
