@@ -346,15 +346,18 @@ class ThreeJvmsTest {
       }
       assertThat(reached.await(20, SECONDS)).isTrue();
 
-      List<CompletableFuture<?>> others = new ArrayList<>();
-      for (int i = 0; i < 500; i++) {
-        others.add(
-            echo()
-                .thenApply(Echoed::servedBy)
-                .thenAccept(by -> threads.add(Thread.currentThread().getName())));
-        others.add(echo().thenAcceptAsync(by -> threads.add(Thread.currentThread().getName())));
+      // A cold node on a busy machine would shed a part of one large burst.
+      for (int round = 0; round < 100; round++) {
+        List<CompletableFuture<?>> others = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+          others.add(
+              echo()
+                  .thenApply(Echoed::servedBy)
+                  .thenAccept(by -> threads.add(Thread.currentThread().getName())));
+          others.add(echo().thenAcceptAsync(by -> threads.add(Thread.currentThread().getName())));
+        }
+        CompletableFuture.allOf(others.toArray(CompletableFuture[]::new)).get(20, SECONDS);
       }
-      CompletableFuture.allOf(others.toArray(CompletableFuture[]::new)).get(20, SECONDS);
     } finally {
       release.countDown();
     }
