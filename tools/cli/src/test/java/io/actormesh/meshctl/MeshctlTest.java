@@ -44,6 +44,22 @@ class MeshctlTest {
   }
 
   @Test
+  void policiesGetShowsEachDifferingValueWithItsNodes() {
+    node.on("GET /mesh/v1/policies/payments", 200, "{\"values\":{},\"revision\":0}");
+    node.on(
+        "GET /mesh/v1/policies/payments/differences",
+        200,
+        """
+        {"missing":[],"differences":[{"setting":"deadline","value":"2 s","nodes":["a","b"]},
+                                     {"setting":"deadline","value":"(default)","nodes":["c"]}]}
+        """);
+
+    assertThat(node.meshctl("policies", "get", "payments").out())
+        .contains("The configuration differs")
+        .containsPattern("deadline +a, b +2 s\ndeadline +c +\\(default\\)");
+  }
+
+  @Test
   void nodesPrintsTable() {
     node.on("GET /mesh/v1/nodes", 200, NODES);
 
