@@ -3,9 +3,12 @@ package io.actormesh.meshctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -58,10 +61,16 @@ final class FailuresCommand implements Callable<Integer> {
 
   private void print(JsonNode response) {
     Map<String, String> fixes = new LinkedHashMap<>();
+    Map<List<String>, List<JsonNode>> kinds = new LinkedHashMap<>();
     for (JsonNode failure : response.path("failures")) {
-      printFailure(failure);
+      List<String> kind =
+          Stream.of("caller", "service", "operation", "code", "phase")
+              .map(field -> failure.path(field).asText())
+              .toList();
+      kinds.computeIfAbsent(kind, unused -> new ArrayList<>()).add(failure);
       fixes.putIfAbsent(failure.path("code").asText(), failure.path("fix").asText());
     }
+    kinds.values().forEach(this::printLatest);
     if (fixes.isEmpty()) {
       context.println(
           "No recent failed calls" + (service.isEmpty() ? "." : " to " + service + "."));
@@ -80,8 +89,10 @@ final class FailuresCommand implements Callable<Integer> {
     }
   }
 
-  private void printFailure(JsonNode failure) {
-    long similarCount = failure.path("alike").asLong();
+  private void printLatest(List<JsonNode> similar) {
+    JsonNode failure = similar.get(0);
+    long similarCount =
+        similar.stream().mapToLong(each -> each.path("alike").asLong() + 1).sum() - 1;
     String phase = failure.path("phase").asText();
     context.println(
         TextFormats.duration(failure.path("millisAgo").asLong())

@@ -44,6 +44,17 @@ class MeshctlTest {
   }
 
   @Test
+  void failuresOfOneKindAreCounted() {
+    String failure =
+        "{\"caller\":\"a\",\"service\":\"b\",\"code\":\"MESH-DEADLINE\",\"phase\":\"queued\",\"alike\":2}";
+    node.on("GET /mesh/v1/failures", 200, "{\"failures\":[" + failure + "," + failure + "]}");
+
+    assertThat(node.meshctl("failures").out())
+        .containsOnlyOnce("in phase queued")
+        .contains("(and 5 similar)");
+  }
+
+  @Test
   void policiesGetShowsEachDifferingValueWithItsNodes() {
     node.on("GET /mesh/v1/policies/payments", 200, "{\"values\":{},\"revision\":0}");
     node.on(
