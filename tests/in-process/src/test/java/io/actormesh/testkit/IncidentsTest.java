@@ -354,14 +354,12 @@ class IncidentsTest {
               });
 
       do {
-        assertThat(problems(observer))
-            .filteredOn(problem -> !problem.startsWith("CHECK-SLOW"))
-            .isEmpty();
+        assertThat(problems(observer)).isEmpty();
+
       } while (!update.isDone());
       update.get();
-      assertThat(problems(observer))
-          .filteredOn(problem -> !problem.startsWith("CHECK-SLOW"))
-          .isEmpty();
+      assertThat(problems(observer)).isEmpty();
+
     } finally {
       operator.shutdownNow();
     }

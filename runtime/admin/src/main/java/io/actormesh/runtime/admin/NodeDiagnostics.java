@@ -34,7 +34,7 @@ public record NodeDiagnostics(
                 Collectors.toMap(FailedCalls.Count::code, FailedCalls.Count::count, Long::sum)));
   }
 
-  /** Returns what a node that does not know its callers' failures reports. */
+  /** Converts the failure counts of Preview 4 and earlier, which name no callers. */
   static NodeDiagnostics ofEarlierRelease(Map<String, Map<String, Long>> failedCalls) {
     List<FailedCalls.Count> counts = new ArrayList<>();
     failedCalls.forEach(

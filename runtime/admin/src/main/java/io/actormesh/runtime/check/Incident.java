@@ -3,8 +3,10 @@ package io.actormesh.runtime.check;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.telemetry.LimitHolders;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,10 @@ record Incident(ServiceSnapshot service, List<String> callers) {
           FailureCode.MOVING_LIMIT,
           FailureCode.NO_CREDIT);
 
+  /** The failures that continue for a moment after the removal of a node. */
+  private static final Set<FailureCode> LOST_NODE =
+      EnumSet.of(FailureCode.ENDPOINT_LOST, FailureCode.MOVING, FailureCode.MOVING_LIMIT);
+
   /** The failures of calls that wait too long. */
   private static final Set<FailureCode> DELAYS =
       EnumSet.of(
@@ -47,21 +53,41 @@ record Incident(ServiceSnapshot service, List<String> callers) {
     snapshot.services().stream()
         .filter(Incident::isFailing)
         .forEach(service -> failing.put(service.name(), service));
+    addDependencies(failing, snapshot);
     List<Incident> candidates =
         failing.values().stream()
             .map(service -> new Incident(service, callersOf(service, failing)))
             .toList();
     return candidates.stream()
         .filter(candidate -> candidates.stream().noneMatch(other -> other.isDeeperThan(candidate)))
-        .sorted(
-            Comparator.comparingLong(
-                incident ->
-                    -incident.ratio().counts().values().stream().mapToLong(Long::longValue).sum()))
+        .sorted(Comparator.comparingLong(incident -> -failures(incident.service())))
         .toList();
   }
 
   static boolean isFailing(ServiceSnapshot service) {
     return new Incident(service, List.of()).ratio().isSignificant();
+  }
+
+  /**
+   * Adds the dependencies that account for the failures of a failing service. A dependency with
+   * more traffic than its caller can be below the threshold itself.
+   */
+  private static void addDependencies(Map<String, ServiceSnapshot> failing, MeshSnapshot snapshot) {
+    Deque<ServiceSnapshot> pending = new ArrayDeque<>(failing.values());
+    while (!pending.isEmpty()) {
+      ServiceSnapshot caller = pending.remove();
+      for (ServiceSnapshot service : snapshot.services()) {
+        if (service.calls().callers().contains(caller.name())
+            && 2 * failures(service) >= failures(caller)
+            && failing.putIfAbsent(service.name(), service) == null) {
+          pending.add(service);
+        }
+      }
+    }
+  }
+
+  private static long failures(ServiceSnapshot service) {
+    return service.calls().unsuccessful().values().stream().mapToLong(Long::longValue).sum();
   }
 
   private static List<String> callersOf(
@@ -105,6 +131,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
           symptom.finding().severity() == Severity.ERROR
               && onHost
               && NODE_FAILURES.contains(code());
+      case LOST -> LOST_NODE.contains(code());
       case HEAP -> onHost && (NODE_FAILURES.contains(code()) || DELAYS.contains(code()));
       case CONFIGURATION ->
           own
@@ -155,7 +182,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
   MeshFinding finding() {
     return new MeshFinding(
         isRejected() ? FindingCode.LIMITS : FindingCode.FAILURES,
-        Severity.WARNING,
+        isRejected() ? Severity.WARNING : Severity.ERROR,
         "service " + service.name(),
         impact(false) + " " + ratio().meaning(),
         fix());
@@ -168,7 +195,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
           failures
               + "the phase. If the calls are queued, add instances. Otherwise, speed up "
               + service.name()
-              + " or what it waits for, or raise the deadline of the first caller.";
+              + " or its dependencies, or raise its deadline and the deadlines of all affected callers.";
       case FORBIDDEN ->
           failures + "the denied calls, and allow them in the service's access rules.";
       default -> ratio().fix();

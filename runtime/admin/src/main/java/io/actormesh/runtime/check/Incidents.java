@@ -21,6 +21,7 @@ final class Incidents {
           FindingCode.CONTRACTS,
           FindingCode.STUCK,
           FindingCode.HANDOFF,
+          FindingCode.LOST,
           FindingCode.NO_ENDPOINT,
           FindingCode.FAULTS,
           FindingCode.CAPACITY);
@@ -31,21 +32,16 @@ final class Incidents {
   static List<MeshFinding> of(MeshSnapshot snapshot, List<Symptom> symptoms) {
     List<Incident> incidents = Incident.findAll(snapshot);
     // One cause, such as the database, can make several services fail.
-    Map<Object, List<Incident>> byCause = new LinkedHashMap<>();
-    for (Incident incident : incidents) {
-      Object cause = causeOf(incident, symptoms).<Object>map(found -> found).orElse(incident);
-      byCause.computeIfAbsent(cause, unused -> new ArrayList<>()).add(incident);
-    }
+    Map<Symptom, List<Incident>> byCause = new LinkedHashMap<>();
     List<MeshFinding> findings = new ArrayList<>();
+    for (Incident incident : incidents) {
+      causeOf(incident, symptoms)
+          .ifPresentOrElse(
+              cause -> byCause.computeIfAbsent(cause, unused -> new ArrayList<>()).add(incident),
+              () -> findings.add(withHolders(incident.finding(), List.of(incident), symptoms)));
+    }
     byCause.forEach(
-        (cause, caused) ->
-            findings.add(
-                withHolders(
-                    cause instanceof Symptom symptom
-                        ? finding(symptom, caused)
-                        : caused.get(0).finding(),
-                    caused,
-                    symptoms)));
+        (cause, caused) -> findings.add(withHolders(finding(cause, caused), caused, symptoms)));
     symptoms.stream()
         .filter(symptom -> !byCause.containsKey(symptom))
         .filter(symptom -> incidents.stream().noneMatch(incident -> incident.explains(symptom)))

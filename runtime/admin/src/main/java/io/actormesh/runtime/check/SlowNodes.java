@@ -1,5 +1,6 @@
 package io.actormesh.runtime.check;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,14 +24,18 @@ public final class SlowNodes {
    */
   private static final double MIN_DIFFERENCE_MICROS = 5_000;
 
+  /** The time after its start in which a node is expected to be slow, because its JVM is cold. */
+  private static final Duration WARM_UP = Duration.ofMinutes(2);
+
   private SlowNodes() {}
 
   static Stream<Symptom> of(MeshSnapshot snapshot) {
-    return snapshot.services().stream().flatMap(SlowNodes::of);
+    return snapshot.services().stream().flatMap(service -> of(service, snapshot));
   }
 
-  private static Stream<Symptom> of(ServiceSnapshot service) {
+  private static Stream<Symptom> of(ServiceSnapshot service, MeshSnapshot snapshot) {
     return find(service.name(), service.medianMicros()).entrySet().stream()
+        .filter(node -> !isWarmingUp(node.getKey(), snapshot))
         .map(
             node ->
                 Symptom.of(finding(node.getKey(), node.getValue(), service)).in(service.name()));
@@ -67,6 +72,13 @@ public final class SlowNodes {
             .sorted()
             .toArray();
     return others.length == 0 ? 0 : others[others.length / 2];
+  }
+
+  private static boolean isWarmingUp(String name, MeshSnapshot snapshot) {
+    return snapshot.nodes().stream()
+        .anyMatch(
+            node ->
+                node.name().equals(name) && node.since().isAfter(snapshot.now().minus(WARM_UP)));
   }
 
   private static String describe(String service, double micros, double others) {

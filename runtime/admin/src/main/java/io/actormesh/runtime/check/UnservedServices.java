@@ -35,6 +35,11 @@ final class UnservedServices {
               + service.name()
               + ". For an external service, check its discovery settings.");
     }
+    // Ejections outlast the failures that caused them.
+    boolean recovered =
+        service.ready() > 0
+            && service.calls().total() > 0
+            && service.calls().unsuccessful().isEmpty();
     String explanation =
         service.ready() == 0
             ? "Calls to the service fail because 0 of "
@@ -43,7 +48,7 @@ final class UnservedServices {
             : "The service is in panic mode: too many instances are unhealthy, so calls are sent to all instances regardless of health.";
     return new MeshFinding(
         FindingCode.NO_ENDPOINT,
-        Severity.ERROR,
+        recovered ? Severity.INFO : Severity.ERROR,
         "service " + service.name(),
         explanation,
         "Run 'meshctl endpoints "

@@ -354,6 +354,54 @@ class MeshCheckTest {
         .containsExactly("node b WARNING", "node a INFO");
   }
 
+  @Test
+  void busyDependencyBelowTheThresholdIsTheCauseOfItsCallersFailures() {
+    ServiceSnapshot stock =
+        new ServiceSnapshot(
+            "stock",
+            1,
+            1,
+            false,
+            Map.of(),
+            new CallOutcomes(90_000, Map.of(), Map.of("MESH-SERVICE-FAILED", 39L), Set.of("shop")),
+            Map.of(),
+            false,
+            false,
+            List.of());
+
+    assertThat(
+            singleFinding(List.of(A), List.of(failing("shop", "MESH-SERVICE-FAILED"), stock))
+                .about())
+        .isEqualTo("service stock");
+    assertThat(check(List.of(A), List.of(stock))).isEmpty();
+  }
+
+  @Test
+  void lostNodeIsTheCauseOfMovingEntities() {
+    MeshSnapshot snapshot =
+        new MeshSnapshot("a", NOW, List.of(A), List.of(failing("stock", "MESH-MOVING")), List.of());
+
+    assertThat(MeshCheck.of(snapshot.withLost(Map.of("b", NOW))))
+        .extracting(MeshFinding::code)
+        .containsExactly(FindingCode.LOST);
+  }
+
+  @Test
+  void nodeThatHasJustStartedMayBeSlow() {
+    NodeSnapshot cold =
+        new NodeSnapshot("b", "1", true, List.of(), false, NOW.minusSeconds(90), HEALTHY);
+
+    assertThat(check(List.of(A, cold), List.of(withMedianLatencies(Map.of("a", 2e3, "b", 90e3)))))
+        .isEmpty();
+  }
+
+  @Test
+  void panicModeIsInfoOnceTheCallsSucceed() {
+    ServiceSnapshot recovered = service("stock", 2, 2, true, Map.of(), 50, Map.of(), Map.of());
+
+    assertThat(singleFinding(List.of(A), List.of(recovered)).severity()).isEqualTo(Severity.INFO);
+  }
+
   private static NodeSnapshot warning(String node, String text) {
     return node(
         node,
