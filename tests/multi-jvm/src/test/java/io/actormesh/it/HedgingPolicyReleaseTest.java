@@ -1,6 +1,7 @@
 package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.StartsJvms;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a policy that enables hedging, while one node runs the first release. */
+/** Tests a policy that enables hedging, while one node runs Preview 1. */
 @Tag("extended")
 @JvmMeshTest(value = TallyNode.class, seeds = 2)
 @StartsJvms
@@ -54,6 +55,25 @@ class HedgingPolicyReleaseTest {
         assertThat(response.status()).as(response.body()).isEqualTo(200);
       }
     }
+    assertStatisticsAreExchanged(earlier, current);
+  }
+
+  /**
+   * Asserts that each release reads the other's statistics, although they have different fields.
+   */
+  private static void assertStatisticsAreExchanged(JvmNode earlier, JvmNode current) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              for (JvmNode node : List.of(earlier, current)) {
+                assertThat(Http.json(node.adminUri("/mesh/v1/graph")).required("missing"))
+                    .isEmpty();
+              }
+              assertThat(Http.get(current.adminUri("/mesh/v1/check")))
+                  .contains("findings")
+                  .doesNotContain("CHECK-UNREACHABLE", "CHECK-CONFIGURATION");
+            });
   }
 
   private JvmNodeBuilder node(JvmMesh mesh, int number) {
