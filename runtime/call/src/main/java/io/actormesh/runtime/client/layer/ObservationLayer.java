@@ -112,7 +112,7 @@ final class ObservationLayer implements CallLayer {
     }
   }
 
-  /** Counts the failed attempts other than the last, which stands for the call. */
+  /** Counts the failed attempts that were retried. The last attempt counts as the call. */
   private static void countRetried(Call<?> call) {
     List<Attempt> failed = call.history.failed();
     int retried = Math.min(failed.size(), call.history.attempts() - 1);
