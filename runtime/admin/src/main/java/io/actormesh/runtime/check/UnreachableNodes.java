@@ -21,8 +21,7 @@ final class UnreachableNodes {
               node,
               Severity.ERROR,
               "The node has been unreachable since " + node.since() + ".",
-              "Check the node's process and network. A dead node is removed after"
-                  + " actormesh.cluster.split-brain.stable-after."));
+              "Check the node's process and network. The mesh removes it if it stays unreachable."));
     }
     if (!node.lostBy().isEmpty()) {
       return Optional.of(
