@@ -36,7 +36,7 @@ final class ConsulTags {
     try {
       return config.hasPath(KEY) ? config.getStringList(KEY) : List.of();
     } catch (ConfigException invalid) {
-      // A value of the wrong type is reported later, when ConsulKeys validates the key.
+      // A value of the wrong type is reported later, when ConsulReader validates the key.
       return List.of();
     }
   }

@@ -67,8 +67,8 @@ final class NodeSettingsReader {
     root.delegate("groups"); // The policy reader handles services and groups.
     root.delegate("dispatchers"); // Pekko reads this section.
     StrictConfig cluster = root.section("cluster");
-    MembershipKeys.check(cluster, root.section("discovery"));
-    ConsulKeys.check(root.section("consul"));
+    MembershipReader.check(cluster, root.section("discovery"));
+    ConsulReader.check(root.section("consul"));
 
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
     NodeSettings.Node node = node(root.section("node"), cluster, profile);

@@ -1,4 +1,4 @@
-package io.actormesh.membership.cluster;
+package io.actormesh.runtime.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.membership.cluster.ClusterConfig;
+import io.actormesh.membership.cluster.ClusterSettings;
 import io.actormesh.membership.lease.LeaseTerms;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,14 +6,14 @@ import java.time.Duration;
  * Validates {@code actormesh.consul}. The cluster-membership module reads the values itself,
  * because Pekko Discovery creates its Consul method from the actor system's configuration.
  */
-final class ConsulKeys {
+final class ConsulReader {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final TextRule AGENT_URL =
       TextRule.of("a URL such as http://127.0.0.1:8500", "https?://[^/\\s?#]+/?");
 
-  private ConsulKeys() {}
+  private ConsulReader() {}
 
   static void check(StrictConfig consul) {
     consul.string("address", AGENT_URL);

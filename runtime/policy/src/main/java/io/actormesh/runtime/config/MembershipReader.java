@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * invalid value, so the keys are also validated here in order to report all configuration errors
  * together.
  */
-final class MembershipKeys {
+final class MembershipReader {
 
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
@@ -19,7 +19,7 @@ final class MembershipKeys {
   private static final String STRATEGY = "split-brain.strategy";
   private static final String QUORUM = "split-brain.quorum-size";
 
-  private MembershipKeys() {}
+  private MembershipReader() {}
 
   static void check(StrictConfig cluster, StrictConfig discovery) {
     cluster.delegate("dispatcher"); // Pekko reads this section.
