@@ -19,6 +19,7 @@ import io.actormesh.membership.formation.FormationMethod;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
+import io.actormesh.runtime.config.NodeSettings;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -117,7 +118,7 @@ final class RegistryNode {
 
   private static RegistrySettings settings() {
     RegistrySettings defaults =
-        RegistrySettings.from(ConfigFactory.load().getConfig("actormesh.cluster.registry"));
+        NodeSettings.load(ConfigFactory.load(), Map.of()).cluster().registry();
     return new RegistrySettings(
         Duration.ofMinutes(2),
         defaults.resendInterval(),

@@ -83,17 +83,9 @@ public final class ClusterConfig {
     // default of 1 s, that triples the messages of an idle mesh. A restarted node begins its own.
     put(artery + "advanced.inject-handshake-interval", "30s");
     put(artery + "transport", settings.tls().isPresent() ? "tls-tcp" : "tcp");
-    settings.tls().ifPresent(this::configureTls);
-  }
-
-  private void configureTls(TlsFiles files) {
-    put("pekko.remote.artery.ssl.ssl-engine-provider", ClusterTlsEngines.class.getName());
-    String tls = "actormesh.cluster.tls.";
-    put(tls + "key-file", files.key().toString());
-    put(tls + "certificate-file", files.certificate().toString());
-    put(tls + "authority-file", files.authority().toString());
-    put(tls + "reload-interval", files.reloadInterval());
-    put(tls + "warn-before", files.warnBefore());
+    if (settings.tls().isPresent()) {
+      put(artery + "ssl.ssl-engine-provider", ClusterTlsEngines.class.getName());
+    }
   }
 
   private void configureCluster(ClusterSettings settings) {

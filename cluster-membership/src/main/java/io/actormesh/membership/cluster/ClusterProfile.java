@@ -2,7 +2,6 @@ package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Locale;
 
@@ -34,15 +33,6 @@ public enum ClusterProfile {
   }
 
   /**
-   * Returns the profile selected in the given {@code actormesh.cluster} section, or {@link
-   * #STANDARD} if the name is unknown.
-   */
-  public static ClusterProfile of(Config cluster) {
-    String name = cluster.getString("profile");
-    return name.equals("fast") ? FAST : STANDARD;
-  }
-
-  /**
    * Returns the configuration with each {@code auto} value replaced by the default of the selected
    * profile.
    *
@@ -53,7 +43,9 @@ public enum ClusterProfile {
     if (!root.hasPath(path + ".profile")) {
       return root;
     }
-    ClusterProfile profile = of(root.getConfig(path));
+    // An unknown name is reported by the validation.
+    ClusterProfile profile =
+        "fast".equals(root.getValue(path + ".profile").unwrapped()) ? FAST : STANDARD;
     Config withPause =
         profile.replaceAuto(
             root, path + ".failure-detector.acceptable-pause", profile.acceptablePause);
@@ -75,9 +67,9 @@ public enum ClusterProfile {
     }
   }
 
-  /** Returns whether a value has replaced {@code auto}. */
-  static boolean provided(ConfigValue value) {
-    return value.origin().description().startsWith(ORIGIN);
+  /** Returns whether the value with the given origin has replaced {@code auto}. */
+  public static boolean provided(String origin) {
+    return origin.startsWith(ORIGIN);
   }
 
   private Config replaceAuto(Config config, String key, String value) {

@@ -1,11 +1,8 @@
 package io.actormesh.membership.cluster;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.apache.pekko.util.Version;
 
 /**
@@ -57,33 +54,6 @@ public record ClusterSettings(
   }
 
   /**
-   * Reads the settings from the {@code actormesh} configuration section.
-   *
-   * @param actormesh the section that contains {@code cluster} and {@code discovery}
-   * @param version the application version
-   * @param drainTimeout the maximum duration of this node's drain
-   * @param exitJvm whether the JVM exits when the actor system terminates
-   * @throws MembershipException if a value is invalid; the message names the key
-   */
-  public static ClusterSettings from(
-      Config actormesh, String version, Duration drainTimeout, boolean exitJvm) {
-    Config cluster =
-        ClusterProfile.resolved(actormesh.atPath("actormesh")).getConfig("actormesh.cluster");
-    return new ClusterSettings(
-        address(cluster),
-        version,
-        SplitBrain.from(cluster),
-        cluster.getDuration("failure-detector.heartbeat-interval"),
-        cluster.getDuration("failure-detector.acceptable-pause"),
-        actormesh.getDuration("discovery.seed-timeout"),
-        drainTimeout,
-        cluster.getBytes("max-frame-size"),
-        tls(cluster.getConfig("tls")),
-        exitJvm,
-        ClusterProfile.of(cluster));
-  }
-
-  /**
    * Returns settings for tests: the loopback address, a free port, the fast profile, and no JVM
    * exit on termination.
    */
@@ -110,32 +80,5 @@ public record ClusterSettings(
           "Invalid application version '" + version + "': " + e.getMessage() + ".",
           "Use a format such as 1.4.2 or 1.4.2-RC1 in MESH_VERSION or the configuration.");
     }
-  }
-
-  private static ClusterAddress address(Config cluster) {
-    String host = cluster.getString("host");
-    int port = cluster.getInt("port");
-    return new ClusterAddress(
-        host,
-        port,
-        nonEmpty(cluster, "bind-host").orElse(host),
-        nonEmpty(cluster, "bind-port").map(text -> cluster.getInt("bind-port")).orElse(port));
-  }
-
-  private static Optional<TlsFiles> tls(Config tls) {
-    if (!tls.getBoolean("enabled")) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new TlsFiles(
-            Path.of(tls.getString("key-file")),
-            Path.of(tls.getString("certificate-file")),
-            Path.of(tls.getString("authority-file")),
-            tls.getDuration("reload-interval"),
-            tls.getDuration("warn-before")));
-  }
-
-  private static Optional<String> nonEmpty(Config config, String key) {
-    return Optional.of(config.getString(key)).filter(Predicate.not(String::isEmpty));
   }
 }

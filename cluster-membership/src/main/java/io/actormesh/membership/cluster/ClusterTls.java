@@ -1,6 +1,5 @@
 package io.actormesh.membership.cluster;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.tls.CertificateNames;
 import io.actormesh.membership.tls.CredentialFiles;
@@ -10,7 +9,6 @@ import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.membership.tls.PeerTrust;
 import io.actormesh.membership.tls.ReloadingCredentials;
 import io.actormesh.membership.tls.TlsFileException;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.function.Function;
@@ -33,25 +31,24 @@ public final class ClusterTls implements Extension {
   private final RefusedPeers rejectedPeers = new RefusedPeers(InstantSource.system());
 
   private ClusterTls(ActorSystem system) {
-    Config tls = system.settings().config().getConfig(SECTION);
-    identities = NodeIdentities.from(tls);
-    CredentialFiles files =
-        CredentialFiles.ofNode(
-            Path.of(tls.getString("certificate-file")),
-            Path.of(tls.getString("key-file")),
-            Path.of(tls.getString("authority-file")));
+    TlsSetup setup = system.settings().setup().get(TlsSetup.class).orElseThrow();
+    TlsFiles tls = setup.files;
+    identities = setup.identities;
+    CredentialFiles files = CredentialFiles.ofNode(tls.certificate(), tls.key(), tls.authority());
     try {
       credentials =
           ReloadingCredentials.load(
-              "cluster and link", files, tls.getDuration("warn-before"), InstantSource.system());
+              "cluster and link", files, tls.warnBefore(), InstantSource.system());
     } catch (TlsFileException e) {
       throw new MembershipException(
           SECTION + "." + e.part().key() + ": " + e.problem() + ".", e.fix() + ".");
     }
-    credentials.watch(system, tls.getDuration("reload-interval"));
+    credentials.watch(system, tls.reloadInterval());
   }
 
-  /** Returns the extension of the given actor system, creating it on first use. */
+  /**
+   * Returns the extension of an actor system that has a {@link TlsSetup}, creating it on first use.
+   */
   public static ClusterTls of(ActorSystem system) {
     return ID.get(system);
   }

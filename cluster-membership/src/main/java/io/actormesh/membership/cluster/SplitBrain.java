@@ -1,6 +1,5 @@
 package io.actormesh.membership.cluster;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.quorum.Majority;
 import java.time.Duration;
 import java.util.Set;
@@ -37,7 +36,8 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
   /** The time for a node to start monitoring further members, or for ten rounds of gossip. */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(5);
 
-  private static final Set<String> STRATEGIES =
+  /** The names of all strategies. */
+  public static final Set<String> STRATEGIES =
       Set.of(KEEP_MAJORITY, STATIC_QUORUM, "keep-oldest", "down-all");
 
   public SplitBrain {
@@ -86,16 +86,6 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
 
   boolean isCountBased() {
     return strategy.equals(KEEP_MAJORITY) || strategy.equals(STATIC_QUORUM);
-  }
-
-  /** Reads the settings from an {@code actormesh.cluster} section whose profile is resolved. */
-  public static SplitBrain from(Config cluster) {
-    Config config = cluster.getConfig("split-brain");
-    return new SplitBrain(
-        config.getString("strategy"),
-        config.getDuration("stable-after"),
-        config.getInt("quorum-size"),
-        ClusterProfile.provided(config.getValue("stable-after")));
   }
 
   /** Returns settings in which the larger side survives, with the given {@code stable-after}. */

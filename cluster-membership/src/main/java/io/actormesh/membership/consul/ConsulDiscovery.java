@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.discovery.Lookup;
 import org.apache.pekko.discovery.ServiceDiscovery;
+import org.apache.pekko.discovery.ServiceDiscovery.ResolvedTarget;
 import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
@@ -36,8 +37,7 @@ public final class ConsulDiscovery extends ServiceDiscovery {
 
   /** Creates the discovery method. Pekko calls this constructor reflectively. */
   public ConsulDiscovery(ExtendedActorSystem system) {
-    ConsulSettings settings =
-        ConsulSettings.from(system.settings().config().getConfig("actormesh.consul"));
+    ConsulSettings settings = ConsulSetup.settingsOf(system);
     client =
         new ConsulClient(settings, system.dispatchers().lookup("pekko.actor.internal-dispatcher"));
   }

@@ -1,14 +1,11 @@
 package io.actormesh.membership.consul;
 
-import com.typesafe.config.Config;
-import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.tls.ClientFiles;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * The settings of the Consul integration, from {@code actormesh.consul}.
@@ -40,12 +37,6 @@ public record ConsulSettings(
 
   public ConsulSettings {
     tags = List.copyOf(tags);
-    if (!("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
-        || address.getHost() == null) {
-      throw new MembershipException(
-          "actormesh.consul.address: '" + address + "' is not a valid HTTP or HTTPS URL.",
-          "Use a URL such as http://127.0.0.1:8500.");
-    }
   }
 
   /**
@@ -86,22 +77,9 @@ public record ConsulSettings(
     return tls.files().authorities();
   }
 
-  /** Reads the settings from the {@code actormesh.consul} section. */
-  public static ConsulSettings from(Config consul) {
-    return new ConsulSettings(
-        URI.create(consul.getString("address")),
-        nonEmpty(consul, "token"),
-        nonEmpty(consul, "token-file").map(Path::of),
-        nonEmpty(consul, "datacenter"),
-        ClientFiles.from(consul),
-        consul.getDuration("timeout"),
-        consul.getDuration("check-ttl"),
-        consul.getDuration("deregister-after"),
-        consul.getBoolean("publish"),
-        consul.getStringList("tags"));
-  }
-
-  private static Optional<String> nonEmpty(Config config, String key) {
-    return Optional.of(config.getString(key)).filter(Predicate.not(String::isEmpty));
+  /** Returns the agent's address only, because the token is a secret. */
+  @Override
+  public String toString() {
+    return "Consul at " + address;
   }
 }

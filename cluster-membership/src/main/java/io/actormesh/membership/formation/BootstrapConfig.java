@@ -12,8 +12,6 @@ public final class BootstrapConfig {
   private static final String BOOTSTRAP = "pekko.management.cluster.bootstrap.";
   private static final String DISCOVERY = BOOTSTRAP + "contact-point-discovery.";
 
-  private static final String NAMESERVERS = "dns.nameservers";
-
   /** Pekko's initial backoff after a failed lookup. */
   private static final long MIN_INTERVAL_MILLIS = 1_000;
 
@@ -22,32 +20,28 @@ public final class BootstrapConfig {
   /**
    * Returns the bootstrap configuration, which must take precedence over the application's
    * configuration. The result is empty if the formation method does not use cluster bootstrap.
-   *
-   * @param discovery the {@code actormesh.discovery} section
    */
-  public static Config of(FormationMethod method, Config discovery) {
+  public static Config of(FormationMethod method, DiscoverySettings discovery) {
     return method instanceof DiscoveredNodes nodes
-        ? of(nodes, discovery.getDuration("lookup-interval"))
+        ? of(nodes, discovery.lookupInterval())
             .withFallback(discoveryConfig(nodes.method(), discovery))
         : ConfigFactory.empty();
   }
 
-  private static Config discoveryConfig(String method, Config discovery) {
+  private static Config discoveryConfig(String method, DiscoverySettings discovery) {
+    DiscoverySettings.Query query = discovery.query();
     Map<String, Object> values = new LinkedHashMap<>();
-    boolean dns = method.equals(DiscoveredNodes.DNS) || discovery.getString("method").equals("dns");
-    if (dns && !discovery.getStringList(NAMESERVERS).isEmpty()) {
-      values.put("pekko.io.dns.async-dns.nameservers", discovery.getStringList(NAMESERVERS));
+    boolean dns = method.equals(DiscoveredNodes.DNS) || discovery.method().equals("dns");
+    if (dns && !query.nameservers().isEmpty()) {
+      values.put("pekko.io.dns.async-dns.nameservers", query.nameservers());
     }
     if (method.equals(DiscoveredNodes.KUBERNETES)) {
       String api = "pekko.discovery.kubernetes-api.";
-      values.put(api + "pod-label-selector", discovery.getString("kubernetes.pod-label-selector"));
+      values.put(api + "pod-label-selector", query.podLabelSelector());
       // Nodes identify themselves by IP address, so discovery must return IP addresses rather than
       // DNS names.
       values.put(api + "use-raw-ip", true);
-      String namespace = discovery.getString("kubernetes.namespace");
-      if (!namespace.isEmpty()) {
-        values.put(api + "pod-namespace", namespace);
-      }
+      query.namespace().ifPresent(namespace -> values.put(api + "pod-namespace", namespace));
     }
     return ConfigFactory.parseMap(values, "actormesh.discovery");
   }

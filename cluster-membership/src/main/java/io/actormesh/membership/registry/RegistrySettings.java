@@ -1,6 +1,5 @@
 package io.actormesh.membership.registry;
 
-import com.typesafe.config.Config;
 import java.time.Duration;
 
 /**
@@ -28,15 +27,6 @@ public record RegistrySettings(
       throw new IllegalArgumentException(
           "max-entry-size: " + maxEntryBytes + " (expected: >= 1024 bytes)");
     }
-  }
-
-  /** Reads the settings from the {@code actormesh.cluster.registry} section. */
-  public static RegistrySettings from(Config registry) {
-    return new RegistrySettings(
-        registry.getDuration("confirm-timeout"),
-        registry.getDuration("resend-interval"),
-        registry.getDuration("stranger-patience"),
-        registry.getBytes("max-entry-size"));
   }
 
   private static void requirePositive(String key, Duration value) {

@@ -1,6 +1,5 @@
 package io.actormesh.membership.tls;
 
-import com.typesafe.config.Config;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,24 +25,6 @@ public record ClientFiles(CredentialFiles files, Duration reloadInterval) {
     return new ClientFiles(
         new CredentialFiles(Optional.empty(), Optional.empty(), authorities, false),
         RELOAD_INTERVAL);
-  }
-
-  /**
-   * Reads the settings {@code certificate-file}, {@code key-file}, {@code authority-file} and
-   * {@code reload-interval} from a configuration section.
-   */
-  public static ClientFiles from(Config section) {
-    return new ClientFiles(
-        new CredentialFiles(
-            path(section, "certificate-file"),
-            path(section, "key-file"),
-            path(section, "authority-file"),
-            false),
-        section.getDuration("reload-interval"));
-  }
-
-  private static Optional<Path> path(Config section, String key) {
-    return Optional.of(section.getString(key)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 
   boolean isEmpty() {

@@ -1,8 +1,6 @@
 package io.actormesh.membership.tls;
 
-import com.typesafe.config.Config;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -11,32 +9,17 @@ import java.util.Set;
 /**
  * Maps node certificates to permissions, as configured in {@code actormesh.cluster.tls.identities}.
  */
-public final class NodeIdentities {
-
-  private final List<Entry> entries;
+public record NodeIdentities(List<Entry> entries) {
 
   /**
    * One element of the {@code identities} list.
    *
    * @param certificate a name in the certificate; a trailing {@code *} matches any suffix
    */
-  private record Entry(String certificate, List<String> services, boolean ingress) {}
+  public record Entry(String certificate, List<String> services, boolean ingress) {}
 
-  private NodeIdentities(List<Entry> entries) {
-    this.entries = entries;
-  }
-
-  /** Reads the {@code identities} setting from a configuration section. */
-  public static NodeIdentities from(Config tls) {
-    List<Entry> entries = new ArrayList<>();
-    for (Config each : tls.getConfigList("identities")) {
-      entries.add(
-          new Entry(
-              each.getString("certificate"),
-              each.hasPath("services") ? each.getStringList("services") : List.of(),
-              each.hasPath("ingress") && each.getBoolean("ingress")));
-    }
-    return new NodeIdentities(entries);
+  public NodeIdentities {
+    entries = List.copyOf(entries);
   }
 
   /** Returns whether no identities are configured, in which case all nodes are unrestricted. */

@@ -11,6 +11,8 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.formation.BootstrapConfig;
 import io.actormesh.membership.formation.BootstrapRoute;
+import io.actormesh.membership.formation.DiscoveredNodes;
+import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.JoinFailedException;
@@ -22,7 +24,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -280,10 +284,9 @@ class DiscoveryTest {
 
     static JoiningNode create(
         String name, String discovery, String host, int adminPort, String nodeOverrides) {
-      Config settings =
-          ConfigFactory.parseString(discovery + ", stable-margin = 1s, lookup-interval = 500ms")
-              .withFallback(ConfigFactory.load().getConfig("actormesh.discovery"));
-      FormationSettings formation = FormationSettings.from(settings, "membership", adminPort);
+      DiscoverySettings settings = settings(discovery);
+      FormationSettings formation =
+          settings.formation("membership", adminPort, DiscoveredNodes.DNS);
       Config overlay =
           ConfigFactory.parseString(
                   "pekko.discovery.known-nodes.class = \""
@@ -297,6 +300,30 @@ class DiscoveryTest {
               .withFallback(BootstrapConfig.of(formation.method(), settings));
       return new JoiningNode(
           TestNode.create(name, overlay.root().render()), formation, host, adminPort);
+    }
+
+    private static DiscoverySettings settings(String overrides) {
+      Config config =
+          ConfigFactory.parseString(overrides)
+              .withFallback(ConfigFactory.load().getConfig("actormesh.discovery"));
+      return new DiscoverySettings(
+          config.getString("method"),
+          List.of(),
+          Duration.ofSeconds(2),
+          TIMEOUT,
+          Duration.ofMillis(500),
+          config.getBoolean("forms-new"),
+          Set.of(),
+          new DiscoverySettings.Query(
+              Optional.of(config.getString("name")),
+              Optional.of(config.getString("port-name")).filter(name -> !name.isEmpty()),
+              Optional.of("tcp"),
+              config.getInt("contact-port"),
+              config.getInt("required-nodes"),
+              Duration.ofSeconds(1),
+              config.getStringList("dns.nameservers"),
+              Optional.empty(),
+              ""));
     }
 
     private CompletionStage<HttpResponse> handle(HttpRequest request) throws Exception {

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -63,12 +65,19 @@ final class TestNode implements AutoCloseable {
 
   /** Creates a node whose default configuration is overridden by {@code overlay}. */
   static TestNode create(String name, String overlay) {
+    return create(name, overlay, ActorSystemSetup.empty());
+  }
+
+  static TestNode create(String name, String overlay, ActorSystemSetup setup) {
     Config config =
         ConfigFactory.parseString(overlay)
             .withFallback(NO_COORDINATED_SHUTDOWN)
             .withFallback(ClusterConfig.of(ClusterSettings.forTests()))
             .withFallback(ConfigFactory.load());
-    return new TestNode(name, ActorSystem.create(Behaviors.empty(), "membership", config));
+    return new TestNode(
+        name,
+        ActorSystem.create(
+            Behaviors.empty(), "membership", setup.and(BootstrapSetup.create(config))));
   }
 
   Membership start(FormationMethod method) {
@@ -83,7 +92,8 @@ final class TestNode implements AutoCloseable {
   /** Starts the membership with the given settings and an optional state directory. */
   Membership start(FormationSettings formation, Optional<Path> directory) {
     RegistrySettings registry =
-        RegistrySettings.from(ConfigFactory.load().getConfig("actormesh.cluster.registry"));
+        new RegistrySettings(
+            Duration.ofSeconds(2), Duration.ofMillis(300), Duration.ofMinutes(1), 192 * 1024);
     return Membership.start(
         system,
         descriptor,

@@ -4,11 +4,11 @@ import static io.actormesh.membership.cluster.TestNode.offering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.formation.FormationMethod;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
+import io.actormesh.membership.tls.NodeIdentities;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,10 +52,10 @@ class TlsTest {
   @Test
   void nodesWithDifferentKeyTypesAndCasJoinButUntrustedNodesAreRejected() {
     try (LogLines log = LogLines.of(RefusedPeers.class.getName());
-        TestNode first = TestNode.create("first", tlsConfig("rsa"));
-        TestNode second = TestNode.create("second", tlsConfig("ec"));
+        TestNode first = tlsNode("first", "rsa");
+        TestNode second = tlsNode("second", "ec");
         TestNode plain = TestNode.create("plain");
-        TestNode foreignNode = TestNode.create("stranger", tlsConfig("stranger"))) {
+        TestNode foreignNode = tlsNode("stranger", "stranger")) {
       FormationMethod seeds = FormationMethod.seeds(List.of(first.address));
       TestNode.join(first.start(seeds));
       Membership member = second.start(seeds);
@@ -83,7 +84,7 @@ class TlsTest {
   void renewedCertificateIsPresentedToNewConnections() throws Exception {
     openssl.replace("own.pem", "rsa.pem");
     openssl.replace("own.key", "rsa.key");
-    try (TestNode node = TestNode.create("renewed", tlsConfig("own"))) {
+    try (TestNode node = tlsNode("renewed", "own")) {
       assertThat(presentedSubject(node.address)).isEqualTo("CN=mesh");
 
       openssl.replace("own.key", "ec.key");
@@ -114,7 +115,7 @@ class TlsTest {
     }
   }
 
-  private static String tlsConfig(String name) {
+  private static TestNode tlsNode(String node, String name) {
     ClusterSettings defaults = ClusterSettings.forTests();
     TlsFiles files =
         new TlsFiles(
@@ -136,6 +137,9 @@ class TlsTest {
             Optional.of(files),
             defaults.exitJvm(),
             defaults.profile());
-    return ClusterConfig.of(settings).withFallback(ConfigFactory.empty()).root().render();
+    return TestNode.create(
+        node,
+        ClusterConfig.of(settings).root().render(),
+        ActorSystemSetup.create(new TlsSetup(files, new NodeIdentities(List.of()))));
   }
 }

@@ -2,13 +2,14 @@ package io.actormesh.membership.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.tls.NodeIdentities.Entry;
 import io.actormesh.test.OpenSsl;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,14 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeIdentitiesTest {
 
   private static final NodeIdentities LISTED =
-      identities(
-          """
-          { certificate = "spiffe://shop/checkout", services = [checkout, "cart*"] }
-          { certificate = "spiffe://shop/edge/*", ingress = on }
-          { certificate = "reports.shop.internal", services = [reports] }
-          { certificate = "*.shop.internal", services = [any-host] }
-          { certificate = "Müller, Söhne & Co.", services = [odd] }
-          """);
+      new NodeIdentities(
+          List.of(
+              new Entry("spiffe://shop/checkout", List.of("checkout", "cart*"), false),
+              new Entry("spiffe://shop/edge/*", List.of(), true),
+              new Entry("reports.shop.internal", List.of("reports"), false),
+              new Entry("*.shop.internal", List.of("any-host"), false),
+              new Entry("Müller, Söhne & Co.", List.of("odd"), false)));
 
   @TempDir private static Path folder;
 
@@ -78,7 +78,7 @@ class NodeIdentitiesTest {
 
   @Test
   void sharedNameAuthorizesAllServicesIfNoIdentitiesAreConfigured() throws Exception {
-    NodeIdentities none = identities("");
+    NodeIdentities none = new NodeIdentities(List.of());
     assertThat(none.rejectionReason(certificate("several"), certificate("odd"))).isEmpty();
     assertThat(none.rejectionReason(certificate("uri"), certificate("several")))
         .get()
@@ -99,9 +99,5 @@ class NodeIdentitiesTest {
     try (InputStream in = Files.newInputStream(folder.resolve(name + ".pem"))) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
     }
-  }
-
-  private static NodeIdentities identities(String entries) {
-    return NodeIdentities.from(ConfigFactory.parseString("identities = [\n" + entries + "]"));
   }
 }

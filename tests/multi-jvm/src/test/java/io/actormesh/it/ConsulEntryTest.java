@@ -9,6 +9,7 @@ import io.actormesh.membership.consul.ConsulClient;
 import io.actormesh.membership.consul.ConsulEntry;
 import io.actormesh.membership.consul.ConsulRegistration;
 import io.actormesh.membership.consul.ConsulSettings;
+import io.actormesh.runtime.config.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,10 +60,11 @@ class ConsulEntryTest {
   private static ConsulRegistration register(
       ActorTestKit kit, ConsulAgent agent, CheckState state) {
     ConsulSettings settings =
-        ConsulSettings.from(
-            ConfigFactory.parseString("actormesh.consul.address = \"" + agent.address() + '"')
-                .withFallback(ConfigFactory.load())
-                .getConfig("actormesh.consul"));
+        NodeSettings.load(
+                ConfigFactory.parseString("actormesh.consul.address = \"" + agent.address() + '"')
+                    .withFallback(ConfigFactory.load()),
+                Map.of())
+            .consul();
     return ConsulRegistration.start(
         new ConsulClient(settings, kit.system().executionContext()),
         ENTRY,

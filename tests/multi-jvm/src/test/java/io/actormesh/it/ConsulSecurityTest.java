@@ -11,12 +11,14 @@ import io.actormesh.membership.consul.ConsulEntry;
 import io.actormesh.membership.consul.ConsulException;
 import io.actormesh.membership.consul.ConsulException.Kind;
 import io.actormesh.membership.consul.ConsulSettings;
+import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import org.apache.pekko.discovery.Discovery;
@@ -157,10 +159,9 @@ class ConsulSecurityTest {
             + caFile
             + "\" }";
     ConsulSettings settings =
-        ConsulSettings.from(
-            ConfigFactory.parseString(consul)
-                .withFallback(ConfigFactory.load())
-                .getConfig("actormesh.consul"));
+        NodeSettings.load(
+                ConfigFactory.parseString(consul).withFallback(ConfigFactory.load()), Map.of())
+            .consul();
     return new ConsulClient(settings, ForkJoinPool.commonPool());
   }
 

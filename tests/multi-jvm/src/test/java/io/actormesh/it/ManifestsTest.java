@@ -267,7 +267,7 @@ class ManifestsTest {
     assertThat(settings.admin().tls()).isTrue();
     assertThat(settings.admin().tokenFile())
         .hasValueSatisfying(file -> assertThat(file).content().hasLineCount(3));
-    assertThat(settings.cluster().discovery()).isEqualTo("kubernetes");
+    assertThat(settings.cluster().discovery().method()).isEqualTo("kubernetes");
     assertThat(settings.node().bindHost()).isEqualTo("0.0.0.0");
     assertThat(settings.node().version()).isEqualTo("1.0.0");
     assertThat(ports())

@@ -55,7 +55,7 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
       Config application,
       Findings findings) {
 
-    boolean writesTypes = application.getString("actormesh.state.serializer").equals("actormesh");
+    boolean writesTypes = settings.state().usesMeshSerializer();
     boolean stores = byService.values().stream().anyMatch(all -> !all.isEmpty());
     List<StoredType> types = new ArrayList<>();
     for (Map.Entry<String, List<Class<?>>> service : byService.entrySet()) {

@@ -2,7 +2,7 @@ package io.actormesh.runtime.external;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.consul.ConsulClient;
-import io.actormesh.membership.consul.ConsulSettings;
+import io.actormesh.membership.consul.ConsulSetup;
 import io.actormesh.membership.consul.ConsulWatch;
 import io.actormesh.membership.formation.DiscoveredNodes;
 import io.actormesh.membership.formation.HostPort;
@@ -79,7 +79,7 @@ final class InstanceSources {
     if (consul == null) {
       consul =
           new ConsulClient(
-              ConsulSettings.from(config().getConfig("actormesh.consul")),
+              ConsulSetup.settingsOf(system.classicSystem()),
               system
                   .dispatchers()
                   .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));

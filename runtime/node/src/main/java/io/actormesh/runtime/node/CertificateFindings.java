@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.tls.ClientFiles;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
@@ -43,7 +42,6 @@ final class CertificateFindings {
    */
   static void check(
       NodeSettings settings,
-      Config application,
       ExternalServices external,
       Collection<String> services,
       boolean exposesServices,
@@ -51,7 +49,7 @@ final class CertificateFindings {
       Findings findings) {
     CertificateFindings check = new CertificateFindings(clock, findings);
     NodeSettings.Tls tls = settings.tls();
-    NodeIdentities identities = NodeIdentities.from(application.getConfig("actormesh.cluster.tls"));
+    NodeIdentities identities = tls.identities();
     if (!tls.enabled() && !identities.isEmpty()) {
       findings.add(
           Finding.warning(

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.node;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.consul.CheckState;
 import io.actormesh.membership.consul.ConsulClient;
 import io.actormesh.membership.consul.ConsulEntry;
@@ -35,7 +34,7 @@ final class ConsulRegistrations {
   private final List<ConsulRegistration> published = new CopyOnWriteArrayList<>();
   private final @Nullable ConsulClient client;
 
-  ConsulRegistrations(NodeParts node, Config actormesh) {
+  ConsulRegistrations(NodeParts node) {
     this.node = node;
     // Use Pekko's internal dispatcher, so that the TTL check is still updated when all application
     // threads are busy. Otherwise, Consul would mark the node as failed.
@@ -43,7 +42,7 @@ final class ConsulRegistrations {
         node.system()
             .dispatchers()
             .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
-    this.settings = ConsulSettings.from(actormesh.getConfig("consul"));
+    this.settings = node.settings().consul();
     this.client =
         usesConsulDiscovery() || settings.publish() ? new ConsulClient(settings, executor) : null;
   }

@@ -36,7 +36,7 @@ record MeshFeature(
     NodeSettings settings = plan.settings();
     findings.addAll(SettingsCheck.checkDiscovery(settings, plan.application()));
     SeparateMeshCheck.check(settings, plan.application()).ifPresent(findings::add);
-    findings.addAll(ServicePublication.check(settings, plan.application(), plan.exposed()));
+    findings.addAll(ServicePublication.check(settings, plan.exposed()));
     findings.addAll(TlsSettings.check(settings, InstantSource.system()));
     boolean hasRoutes =
         !plan.exposed().isEmpty()
@@ -44,7 +44,6 @@ record MeshFeature(
             || !settings.ingress().proxy().isEmpty();
     CertificateFindings.check(
         settings,
-        plan.application(),
         plan.features().external(),
         plan.declaredNames(),
         hasRoutes,

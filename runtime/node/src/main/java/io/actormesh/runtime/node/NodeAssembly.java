@@ -23,7 +23,7 @@ final class NodeAssembly {
     Feature.all(parts).forEach(feature -> feature.install(hooks));
     plan.container()
         .ifPresent(container -> hooks.readiness("application", container::notReadyReason));
-    this.registrations = new ConsulRegistrations(parts, plan.application().getConfig("actormesh"));
+    this.registrations = new ConsulRegistrations(parts);
     this.lifecycle = new Lifecycle(parts, hooks, registrations);
     this.periodicTasks =
         started.add("housekeeping", new PeriodicTasks(parts), PeriodicTasks::close);

@@ -2,23 +2,15 @@ package io.actormesh.runtime.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
-import io.actormesh.membership.cluster.ClusterAddress;
 import io.actormesh.membership.cluster.ClusterConfig;
-import io.actormesh.membership.cluster.ClusterProfile;
-import io.actormesh.membership.cluster.ClusterSettings;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.MembershipSettings;
-import io.actormesh.membership.cluster.SplitBrain;
-import io.actormesh.membership.cluster.TlsFiles;
+import io.actormesh.membership.cluster.TlsSetup;
+import io.actormesh.membership.consul.ConsulSetup;
 import io.actormesh.membership.formation.BootstrapConfig;
-import io.actormesh.membership.formation.FormationMethod;
 import io.actormesh.membership.formation.FormationSettings;
-import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.registry.RegistrySettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
-import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.config.PekkoOverrides;
 import io.actormesh.runtime.external.DnsNodeDiscovery;
 import io.actormesh.runtime.link.LinkLimits;
@@ -35,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 
 /** Derives the configuration of the actor system, membership and links from the node settings. */
 final class NodeConfig {
@@ -55,13 +48,11 @@ final class NodeConfig {
 
   private final NodePlan plan;
   private final NodeSettings settings;
-  private final Config actormesh;
   private final PekkoOverrides overrides;
 
   NodeConfig(NodePlan plan) {
     this.plan = plan;
     this.settings = plan.settings();
-    this.actormesh = plan.application().getConfig("actormesh");
     this.overrides = PekkoOverrides.of(meshSettings(), plan.application());
   }
 
@@ -92,8 +83,8 @@ final class NodeConfig {
   /** Returns the Pekko settings that the mesh needs, without the application's configuration. */
   Config meshSettings() {
     Config cluster =
-        BootstrapConfig.of(formation().method(), discovery())
-            .withFallback(ClusterConfig.of(cluster()))
+        BootstrapConfig.of(formation().method(), settings.cluster().discovery())
+            .withFallback(ClusterConfig.of(settings.clusterSettings()))
             .withFallback(DNS_DISCOVERY);
     return SystemConfig.of(plan, cluster, drainTimeout());
   }
@@ -103,43 +94,38 @@ final class NodeConfig {
     NodeSettings.Drain drain = settings.drain();
     return settings
         .cluster()
-        .confirmationTimeout()
+        .registry()
+        .confirmTimeout()
         .plus(drain.quietPeriod())
         .plus(drain.timeout())
         .plus(settings.tracing().exportTimeout())
-        .plus(actormesh.getDuration("consul.timeout").multipliedBy(2))
+        .plus(settings.consul().timeout().multipliedBy(2))
         .plus(DRAIN_MARGIN);
   }
 
   MembershipSettings membership(InstantSource clock, Executor callbacks) {
     return new MembershipSettings(
         formation(),
-        RegistrySettings.from(actormesh.getConfig("cluster.registry")),
+        settings.cluster().registry(),
         clock,
         callbacks,
         settings.policies().directory());
   }
 
-  /**
-   * Returns the cluster formation settings. Configured seeds take precedence over the discovery
-   * method, so that setting {@code MESH_SEEDS} alone is sufficient.
-   */
   FormationSettings formation() {
     NodeSettings.Cluster cluster = settings.cluster();
-    if (!cluster.seeds().isEmpty()) {
-      return FormationSettings.of(FormationMethod.seeds(seeds()), discovery());
-    }
-    Config discovery = discovery();
-    if (discovery.getString("method").equals("dns")) {
-      // The membership module has no DNS client, so it would use Pekko's.
-      discovery =
-          discovery.withValue("method", ConfigValueFactory.fromAnyRef(DnsNodeDiscovery.METHOD));
-    }
-    return FormationSettings.from(discovery, cluster.name(), settings.admin().port());
+    return cluster
+        .discovery()
+        .formation(cluster.name(), settings.admin().port(), DnsNodeDiscovery.METHOD);
   }
 
-  private Config discovery() {
-    return actormesh.getConfig("discovery");
+  /** Adds the settings of the classes that Pekko instantiates. */
+  ActorSystemSetup addSettingsTo(ActorSystemSetup setup) {
+    ActorSystemSetup withConsul = setup.and(new ConsulSetup(settings.consul()));
+    NodeSettings.Tls tls = settings.tls();
+    return tls.files()
+        .map(files -> withConsul.and(new TlsSetup(files, tls.identities())))
+        .orElse(withConsul);
   }
 
   LinkSettings link(Supplier<LinkPeer> self, Optional<ClusterTls> tls) {
@@ -195,43 +181,5 @@ final class NodeConfig {
    */
   Duration blockingThreshold() {
     return BLOCKING_THRESHOLD;
-  }
-
-  private List<HostPort> seeds() {
-    return settings.cluster().seeds().stream()
-        .map(seed -> new HostPort(seed.host(), seed.port()))
-        .toList();
-  }
-
-  private ClusterSettings cluster() {
-    NodeSettings.Cluster cluster = settings.cluster();
-    Config config = actormesh.getConfig("cluster");
-    return new ClusterSettings(
-        new ClusterAddress(
-            settings.node().host(), cluster.port(), settings.node().bindHost(), cluster.bindPort()),
-        settings.node().version(),
-        SplitBrain.from(config),
-        config.getDuration("failure-detector.heartbeat-interval"),
-        cluster.heartbeatPause(),
-        actormesh.getDuration("discovery.seed-timeout"),
-        settings.drain().timeout(),
-        config.getBytes("max-frame-size"),
-        tls(),
-        settings.profile() == Profile.PROD,
-        ClusterProfile.of(config));
-  }
-
-  private Optional<TlsFiles> tls() {
-    NodeSettings.Tls tls = settings.tls();
-    if (!tls.enabled()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new TlsFiles(
-            tls.key().orElseThrow(),
-            tls.certificate().orElseThrow(),
-            tls.authorities().orElseThrow(),
-            tls.reloadInterval(),
-            tls.warnBefore()));
   }
 }

@@ -164,7 +164,7 @@ final class NodeStart {
                 node.warmUp(), time, ingress ? () -> IngressStart.settings(node.plan()) : null),
             WarmUp::stop);
     return () -> {
-      if (node.plan().application().getString("actormesh.warm-up").isBlank()) {
+      if (node.settings().warmUpIsDefault()) {
         warmUp.stopWhen(elapsed -> elapsed.compareTo(URGENT_WARM_UP) >= 0 && isUrgentlyNeeded());
       }
       return warmUp.whenDone();

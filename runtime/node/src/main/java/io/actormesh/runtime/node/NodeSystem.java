@@ -127,7 +127,8 @@ final class NodeSystem {
         plan.system().guardian().isPresent() ? Guardian.waiting() : Behaviors.empty(),
         plan.system().name(),
         ShardingSetup.addTo(
-            SystemSerializers.setup(plan, config.system()), () -> keyedClients.get()));
+            config.addSettingsTo(SystemSerializers.setup(plan, config.system())),
+            () -> keyedClients.get()));
   }
 
   /** Terminates the actor system without running the coordinated shutdown. */

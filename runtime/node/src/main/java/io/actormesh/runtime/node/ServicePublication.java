@@ -1,10 +1,10 @@
 package io.actormesh.runtime.node;
 
-import com.typesafe.config.Config;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.consul.CheckState;
 import io.actormesh.membership.consul.ConsulEntry;
+import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.ExposedService;
@@ -38,12 +38,11 @@ final class ServicePublication {
    * Returns an error if the discovery name equals the name of a published service. Node entries and
    * service entries point to different ports, so they must not share a name in Consul.
    */
-  static List<Finding> check(
-      NodeSettings settings, Config application, List<ExposedService<?>> exposed) {
-    String configuredName = application.getString("actormesh.discovery.name");
-    String discoveryName = configuredName.isEmpty() ? settings.cluster().name() : configuredName;
-    if (!settings.cluster().discovery().equals("consul")
-        || !application.getBoolean("actormesh.consul.publish")
+  static List<Finding> check(NodeSettings settings, List<ExposedService<?>> exposed) {
+    DiscoverySettings discovery = settings.cluster().discovery();
+    String discoveryName = discovery.query().name().orElse(settings.cluster().name());
+    if (!discovery.method().equals("consul")
+        || !settings.consul().publish()
         || exposed.stream()
             .noneMatch(exposedService -> exposedService.contract().name().equals(discoveryName))) {
       return List.of();

@@ -34,7 +34,7 @@ final class AdminRules {
       root.reject(
           "discovery.contact-port",
           "discovery.method = "
-              + settings.cluster().discovery()
+              + settings.cluster().discovery().method()
               + " requires that other nodes can contact this node, but its admin port is bound to a"
               + " loopback address",
           "Set it to a dedicated port, such as 7627, and make the discovery method return that"
@@ -44,14 +44,15 @@ final class AdminRules {
 
   private void checkContactPortConfigured() {
     boolean contactPortKnown =
-        settings.cluster().contactPort() != 0 || settings.cluster().discovery().equals("consul");
+        settings.cluster().contactPort() != 0
+            || settings.cluster().discovery().method().equals("consul");
     if (settings.hasContactPort() && !contactPortKnown) {
       root.reject(
           "discovery.contact-port",
           "a contact port is required when admin.tls is enabled, because discovery uses cleartext"
               + " HTTP and cannot use the admin port",
           "Set it to a dedicated port, such as 7627, and make discovery.method = "
-              + settings.cluster().discovery()
+              + settings.cluster().discovery().method()
               + " return that port");
     }
   }

@@ -1,5 +1,8 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.membership.tls.CredentialFiles;
+import io.actormesh.membership.tls.NodeIdentities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,31 +35,31 @@ final class CertificateKeys {
     return new CertificateKeys(tls);
   }
 
-  /** Validates the TLS settings of an HTTPS client: its optional certificate and trusted CAs. */
-  static void checkClient(StrictConfig section) {
-    checkPair(
-        section,
-        section.optionalString("certificate-file", TextRule.PATH),
-        section.optionalString("key-file", TextRule.PATH));
-    section.optionalString("authority-file", TextRule.PATH);
-    var unused = reloadInterval(section);
+  /** Reads the TLS settings of an HTTPS client: its optional certificate and trusted CAs. */
+  static ClientFiles client(StrictConfig section) {
+    Optional<String> certificate = section.optionalString("certificate-file", TextRule.PATH);
+    Optional<String> key = section.optionalString("key-file", TextRule.PATH);
+    checkPair(section, certificate, key);
+    return new ClientFiles(
+        new CredentialFiles(
+            certificate.filter(any -> key.isPresent()).map(Path::of),
+            key.filter(any -> certificate.isPresent()).map(Path::of),
+            section.optionalString("authority-file", TextRule.PATH).map(Path::of),
+            false),
+        reloadInterval(section));
   }
 
-  /**
-   * Validates {@code cluster.tls.identities}, which maps node certificates to permissions. The
-   * cluster-membership module reads these values separately.
-   */
-  static void checkIdentities(StrictConfig tls) {
-    for (StrictConfig identity : tls.sections("identities")) {
-      List.of("services", "ingress").forEach(identity::declare);
-      identity.string("certificate", TextRule.LINE);
-      if (identity.has("services")) {
-        identity.stringList("services", TextRule.LINE);
-      }
-      if (identity.has("ingress")) {
-        identity.flag("ingress");
-      }
-    }
+  /** Reads {@code cluster.tls.identities}, which maps node certificates to permissions. */
+  static NodeIdentities identities(StrictConfig tls) {
+    return new NodeIdentities(
+        tls.sections("identities").stream()
+            .map(
+                identity ->
+                    new NodeIdentities.Entry(
+                        identity.string("certificate", TextRule.LINE),
+                        OptionalKeys.list(identity, "services", TextRule.LINE).orElse(List.of()),
+                        OptionalKeys.read(identity, "ingress", identity::flag).orElse(false)))
+            .toList());
   }
 
   /** Reports an error unless the certificate and the private key are both set or both empty. */

@@ -1,130 +1,102 @@
 package io.actormesh.runtime.config;
 
 import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.membership.cluster.SplitBrain;
+import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.registry.RegistrySettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Validates the keys that the cluster-membership module reads. That module stops at the first
- * invalid value, so the keys are also validated here in order to report all configuration errors
- * together.
- */
+/** Reads {@code actormesh.cluster}, except for the node's host and its TLS settings. */
 final class MembershipReader {
 
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
   private static final Duration MIN_DURATION = Duration.ofMillis(10);
+  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final String STRATEGY = "split-brain.strategy";
-  private static final String QUORUM = "split-brain.quorum-size";
+  private static final String FRAME = "max-frame-size";
+  private static final String PAUSE = "failure-detector.acceptable-pause";
 
   private MembershipReader() {}
 
-  static void check(StrictConfig cluster, StrictConfig discovery) {
+  /**
+   * Reads the section.
+   *
+   * @param host the host at which other nodes reach this node
+   */
+  static NodeSettings.Cluster read(StrictConfig cluster, StrictConfig discovery, String host) {
     cluster.delegate("dispatcher"); // Pekko reads this section.
     cluster.declareReadOnly("protocol-version", "its value is determined by the Actormesh release");
-    cluster.choice("profile", ClusterProfile.class);
-    checkSplitBrain(cluster);
-    checkSizes(cluster);
-    checkRegistry(cluster);
-    checkDiscovery(discovery);
+    int port = cluster.port("port");
+    long frameBytes = cluster.bytes(FRAME, 32 * KIB, 64 * MIB);
+    Duration pause = cluster.duration(PAUSE, SECOND, MINUTE.multipliedBy(5));
+    return new NodeSettings.Cluster(
+        cluster.string("name", TextRule.CLUSTER),
+        port,
+        cluster.portOr("bind-port", port),
+        cluster.choice("profile", ClusterProfile.class),
+        splitBrain(cluster),
+        heartbeatInterval(cluster, pause),
+        pause,
+        frameBytes,
+        registry(cluster, frameBytes),
+        DiscoveryReader.read(discovery, new HostPort(host, port)));
   }
 
-  private static void checkSplitBrain(StrictConfig cluster) {
-    String strategy =
-        oneOf(cluster, STRATEGY, "keep-majority", "static-quorum", "keep-oldest", "down-all");
-    int quorum = cluster.integer(QUORUM, 0, 10_000);
-    if (strategy.equals("static-quorum") && quorum == 0 && cluster.isValid(QUORUM)) {
+  private static SplitBrain splitBrain(StrictConfig cluster) {
+    String strategyKey = "split-brain.strategy";
+    String quorumKey = "split-brain.quorum-size";
+    String stableKey = "split-brain.stable-after";
+    Map<String, String> strategies = new TreeMap<>();
+    SplitBrain.STRATEGIES.forEach(name -> strategies.put(name, name));
+    String strategy = cluster.choice(strategyKey, strategies);
+    int quorum = cluster.integer(quorumKey, 0, 10_000);
+    boolean lacksQuorum = strategy.equals("static-quorum") && quorum == 0;
+    if (lacksQuorum && cluster.isValid(quorumKey)) {
       cluster.rejectEither(
-          QUORUM,
-          STRATEGY,
+          quorumKey,
+          strategyKey,
           "the static-quorum strategy requires a quorum-size greater than 0",
-          "Set " + QUORUM + " to the number of members that form a quorum");
+          "Set " + quorumKey + " to the number of members that form a quorum");
     }
-    String interval = "failure-detector.heartbeat-interval";
-    String pause = "failure-detector.acceptable-pause";
-    Duration heartbeatInterval = cluster.duration(interval, Duration.ofMillis(100), MINUTE);
-    Duration acceptablePause =
-        cluster.duration(pause, Duration.ofSeconds(1), MINUTE.multipliedBy(5));
-    if (cluster.isValid(interval, pause) && heartbeatInterval.compareTo(acceptablePause) >= 0) {
-      cluster.rejectEither(
-          interval,
-          pause,
-          "heartbeat-interval must be shorter than acceptable-pause",
-          "Set " + interval + " to less than " + UnitFormat.format(acceptablePause));
-    }
+    return new SplitBrain(
+        lacksQuorum ? SplitBrain.KEEP_MAJORITY : strategy,
+        cluster.duration(stableKey, SECOND, MINUTE.multipliedBy(10)),
+        quorum,
+        ClusterProfile.provided(cluster.origin(stableKey)));
   }
 
-  private static void checkSizes(StrictConfig cluster) {
-    String frame = "max-frame-size";
+  private static Duration heartbeatInterval(StrictConfig cluster, Duration pause) {
+    String key = "failure-detector.heartbeat-interval";
+    Duration interval = cluster.duration(key, Duration.ofMillis(100), MINUTE);
+    if (cluster.isValid(key, PAUSE) && interval.compareTo(pause) >= 0) {
+      cluster.rejectEither(
+          key,
+          PAUSE,
+          "heartbeat-interval must be shorter than acceptable-pause",
+          "Set " + key + " to less than " + UnitFormat.format(pause));
+    }
+    return interval;
+  }
+
+  private static RegistrySettings registry(StrictConfig cluster, long frameBytes) {
     String entry = "registry.max-entry-size";
-    long frameBytes = cluster.bytes(frame, 32 * KIB, 64 * MIB);
     long entryBytes = cluster.bytes(entry, 4 * KIB, 64 * MIB);
-    if (cluster.isValid(frame, entry) && entryBytes >= frameBytes) {
+    if (cluster.isValid(FRAME, entry) && entryBytes >= frameBytes) {
       cluster.rejectEither(
           entry,
-          frame,
+          FRAME,
           "registry.max-entry-size ("
               + UnitFormat.formatBytes(entryBytes)
               + ") must be smaller than max-frame-size",
           "Set max-entry-size to less than " + UnitFormat.formatBytes(frameBytes));
     }
-  }
-
-  private static void checkRegistry(StrictConfig cluster) {
-    checkDuration(cluster, "registry.resend-interval", MINUTE);
-    checkDuration(cluster, "registry.stranger-patience", Duration.ofHours(1));
-  }
-
-  private static void checkDiscovery(StrictConfig discovery) {
-    checkDuration(discovery, "seed-timeout", Duration.ofMinutes(5));
-    checkDuration(discovery, "lookup-interval", Duration.ofMinutes(5));
-    String method = discovery.string("method", TextRule.NAME);
-    boolean noSeeds = discovery.stringList("seeds", TextRule.SEED).isEmpty();
-    if (method.equals("seeds") && noSeeds && discovery.isValid("method", "seeds")) {
-      discovery.rejectEither(
-          "seeds",
-          "method",
-          "the discovery method is seeds, but no seed nodes are configured",
-          "Set discovery.seeds or MESH_SEEDS");
-    }
-    boolean isStatic = method.equals("self") || method.equals("seeds");
-    if (!isStatic && !noSeeds && discovery.isValid("method", "seeds")) {
-      discovery.rejectEither(
-          "seeds",
-          "method",
-          "seed nodes cannot be combined with the discovery method "
-              + method
-              + ", because the nodes could form two separate clusters",
-          "Remove discovery.seeds and MESH_SEEDS, or set discovery.method = seeds");
-    }
-    discovery.flag("forms-new");
-    discovery.stringList("lost-nodes", TextRule.LINE);
-    checkLookup(discovery);
-  }
-
-  private static void checkLookup(StrictConfig discovery) {
-    discovery.optionalString("name", TextRule.LINE);
-    discovery.optionalString("port-name", TextRule.NAME);
-    discovery.optionalString("protocol", TextRule.NAME);
-    discovery.integer("required-nodes", 1, 1000);
-    checkDuration(discovery, "stable-margin", Duration.ofMinutes(5));
-    discovery.section("dns").stringList("nameservers", TextRule.LINE);
-    StrictConfig kubernetes = discovery.section("kubernetes");
-    kubernetes.optionalString("namespace", TextRule.NAME);
-    kubernetes.string("pod-label-selector", TextRule.LINE);
-  }
-
-  private static void checkDuration(StrictConfig section, String key, Duration max) {
-    var unused = section.duration(key, MIN_DURATION, max);
-  }
-
-  private static String oneOf(StrictConfig section, String key, String... options) {
-    Map<String, String> choices = new TreeMap<>();
-    for (String option : options) {
-      choices.put(option, option);
-    }
-    return section.choice(key, choices);
+    return new RegistrySettings(
+        cluster.duration("registry.confirm-timeout", Duration.ofMillis(100), MINUTE),
+        cluster.duration("registry.resend-interval", MIN_DURATION, MINUTE),
+        cluster.duration("registry.stranger-patience", MIN_DURATION, Duration.ofHours(1)),
+        entryBytes);
   }
 }

@@ -1,7 +1,16 @@
 package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
+import io.actormesh.membership.cluster.ClusterAddress;
+import io.actormesh.membership.cluster.ClusterProfile;
+import io.actormesh.membership.cluster.ClusterSettings;
+import io.actormesh.membership.cluster.SplitBrain;
+import io.actormesh.membership.cluster.TlsFiles;
+import io.actormesh.membership.consul.ConsulSettings;
+import io.actormesh.membership.formation.DiscoverySettings;
 import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.registry.RegistrySettings;
+import io.actormesh.membership.tls.NodeIdentities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,12 +24,14 @@ import org.jetbrains.annotations.ApiStatus;
  * The validated, immutable settings of a node, read from {@code actormesh { … }} and the {@code
  * MESH_*} environment variables. {@code docs/reference/configuration.md} describes every key.
  *
+ * @param warmUpIsDefault whether the duration of the warm-up is the default of the profile
  * @hidden
  */
 @ApiStatus.Internal
 public record NodeSettings(
     Profile profile,
     Duration warmUp,
+    boolean warmUpIsDefault,
     Node node,
     Cluster cluster,
     Link link,
@@ -31,7 +42,8 @@ public record NodeSettings(
     Telemetry telemetry,
     Tracing tracing,
     Tls tls,
-    StateSettings state) {
+    StateSettings state,
+    ConsulSettings consul) {
 
   /**
    * The configuration profile, which selects the defaults and how strictly settings are validated.
@@ -82,6 +94,22 @@ public record NodeSettings(
   public boolean hasContactPort() {
     boolean separatePort = cluster.contactPort() != 0 && cluster.contactPort() != admin.port();
     return cluster.usesLookup() && (admin.tls() || separatePort);
+  }
+
+  /** Returns the settings from which the cluster layer configures the actor system. */
+  public ClusterSettings clusterSettings() {
+    return new ClusterSettings(
+        new ClusterAddress(node.host(), cluster.port(), node.bindHost(), cluster.bindPort()),
+        node.version(),
+        cluster.splitBrain(),
+        cluster.heartbeatInterval(),
+        cluster.heartbeatPause(),
+        cluster.discovery().seedTimeout(),
+        drain.timeout(),
+        cluster.maxFrameBytes(),
+        tls.files(),
+        profile == Profile.PROD,
+        cluster.profile());
   }
 
   /** Returns the configured node name, or {@code host:port} of the cluster port if none is set. */
@@ -187,37 +215,39 @@ public record NodeSettings(
    * @param name the cluster name; nodes with different cluster names do not join each other
    * @param port the port that other nodes connect to, or 0 for an ephemeral port
    * @param bindPort the local port to bind
-   * @param discovery the discovery method by which nodes find each other
-   * @param seeds the seed nodes to join; if empty, the discovery method finds the nodes
-   * @param contactPort the port at which other nodes contact this node during discovery. If 0, the
-   *     admin port is used, or an ephemeral port if the admin port uses HTTPS. See {@link
-   *     NodeSettings#hasContactPort}
-   * @param joinTimeout how long the node tries to join before it fails to start
-   * @param stableAfter how long a member must be suspected before it is removed
    * @param heartbeatPause how long a member may miss heartbeats before it is marked unreachable
-   * @param confirmationTimeout how long a registration waits for the other nodes to confirm it
    */
   public record Cluster(
       String name,
       int port,
       int bindPort,
-      String discovery,
-      List<HostPort> seeds,
-      int contactPort,
-      Duration joinTimeout,
-      Duration stableAfter,
+      ClusterProfile profile,
+      SplitBrain splitBrain,
+      Duration heartbeatInterval,
       Duration heartbeatPause,
-      Duration confirmationTimeout) {
+      long maxFrameBytes,
+      RegistrySettings registry,
+      DiscoverySettings discovery) {
 
-    public Cluster {
-      seeds = List.copyOf(seeds);
+    /** Returns the seed nodes to join. If there are none, the discovery method finds the nodes. */
+    public List<HostPort> seeds() {
+      return discovery.seeds();
+    }
+
+    /**
+     * Returns the port at which other nodes contact this node during discovery. If it is 0, the
+     * admin port is used, or an ephemeral port if the admin port uses HTTPS. See {@link
+     * NodeSettings#hasContactPort}.
+     */
+    public int contactPort() {
+      return discovery.query().contactPort();
     }
 
     /**
      * Returns whether nodes are found by a dynamic lookup, such as DNS, rather than a seed list.
      */
     public boolean usesLookup() {
-      return seeds.isEmpty() && !discovery.equals("self") && !discovery.equals("seeds");
+      return discovery.usesLookup();
     }
   }
 
@@ -512,6 +542,7 @@ public record NodeSettings(
    *     certificates
    * @param reloadInterval how often the files are checked for changes
    * @param warnBefore how long before the certificate expires a warning is logged
+   * @param identities the permissions of each node certificate
    */
   public record Tls(
       boolean enabled,
@@ -519,5 +550,20 @@ public record NodeSettings(
       Optional<Path> certificate,
       Optional<Path> authorities,
       Duration reloadInterval,
-      Duration warnBefore) {}
+      Duration warnBefore,
+      NodeIdentities identities) {
+
+    /** Returns the files, or empty if TLS is disabled. */
+    public Optional<TlsFiles> files() {
+      return enabled
+          ? Optional.of(
+              new TlsFiles(
+                  key.orElseThrow(),
+                  certificate.orElseThrow(),
+                  authorities.orElseThrow(),
+                  reloadInterval,
+                  warnBefore))
+          : Optional.empty();
+    }
+  }
 }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
-import io.actormesh.membership.formation.HostPort;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +16,6 @@ import java.util.stream.Collectors;
 
 /** Reads {@link NodeSettings} from the configuration. {@code reference.conf} documents each key. */
 final class NodeSettingsReader {
-
-  private static final int MAX_PORT = 65_535;
 
   private static final Duration DEFAULT_WARM_UP = Duration.ofSeconds(30);
 
@@ -67,16 +64,16 @@ final class NodeSettingsReader {
     root.delegate("groups"); // The policy reader handles services and groups.
     root.delegate("dispatchers"); // Pekko reads this section.
     StrictConfig cluster = root.section("cluster");
-    MembershipReader.check(cluster, root.section("discovery"));
-    ConsulReader.check(root.section("consul"));
 
     NodeSettings.Profile profile = root.choice("profile", NodeSettings.Profile.class);
     NodeSettings.Node node = node(root.section("node"), cluster, profile);
-    NodeSettings.Cluster clusterSettings = cluster(cluster, root.section("discovery"), node.host());
+    NodeSettings.Cluster clusterSettings =
+        MembershipReader.read(cluster, root.section("discovery"), node.host());
     CertificateKeys certificates = CertificateKeys.of(root.section("ingress").section("tls"));
     return new NodeSettings(
         profile,
         warmUp(profile),
+        root.isBlank("warm-up"),
         node,
         clusterSettings,
         link(root.section("link")),
@@ -87,7 +84,8 @@ final class NodeSettingsReader {
         telemetry(root.section("telemetry")),
         ObservabilityKeys.tracing(root.section("tracing")),
         tls(cluster.section("tls")),
-        StateKeys.read(root.section("state"), profile, node, clusterSettings));
+        StateKeys.read(root.section("state"), profile, node, clusterSettings),
+        ConsulReader.read(root.section("consul")));
   }
 
   private Duration warmUp(NodeSettings.Profile profile) {
@@ -179,39 +177,11 @@ final class NodeSettingsReader {
         false, names.equals(List.of("none")) ? Set.of() : Set.copyOf(names));
   }
 
-  private static NodeSettings.Cluster cluster(
-      StrictConfig cluster, StrictConfig discovery, String host) {
-    int port = port(cluster, "port");
-    return new NodeSettings.Cluster(
-        cluster.string("name", TextRule.CLUSTER),
-        port,
-        bindPort(cluster, port),
-        discovery.string("method", TextRule.NAME),
-        discovery.stringList("seeds", TextRule.SEED).stream()
-            .map(HostNames::address)
-            .flatMap(Optional::stream)
-            .map(seed -> isSelf(seed, host, port) ? new HostPort(host, port) : seed)
-            .toList(),
-        port(discovery, "contact-port"),
-        discovery.duration("join-timeout", seconds(1), seconds(3600)),
-        cluster.duration("split-brain.stable-after", seconds(1), seconds(600)),
-        cluster.duration("failure-detector.acceptable-pause", seconds(1), seconds(300)),
-        cluster.duration("registry.confirm-timeout", millis(100), seconds(60)));
-  }
-
-  /**
-   * Returns whether a seed is this node under a different name for localhost. A node recognizes
-   * itself as a seed only by its exact configured host.
-   */
-  private static boolean isSelf(HostPort seed, String host, int port) {
-    return seed.port() == port && HostNames.isLocalhost(seed.host()) && HostNames.isLocalhost(host);
-  }
-
   private static NodeSettings.Link link(StrictConfig link) {
-    int port = port(link, "port");
+    int port = link.port("port");
     return new NodeSettings.Link(
         port,
-        bindPort(link, port),
+        link.portOr("bind-port", port),
         link.integer("connections", 1, 16),
         link.integer("loops", 0, 1024),
         link.duration("connect-timeout", millis(10), seconds(60)),
@@ -304,26 +274,18 @@ final class NodeSettingsReader {
   }
 
   private static NodeSettings.Tls tls(StrictConfig tls) {
-    CertificateKeys.checkIdentities(tls);
     return new NodeSettings.Tls(
         tls.flag("enabled"),
         tls.optionalString("key-file", TextRule.PATH).map(Path::of),
         tls.optionalString("certificate-file", TextRule.PATH).map(Path::of),
         tls.optionalString("authority-file", TextRule.PATH).map(Path::of),
         CertificateKeys.reloadInterval(tls),
-        CertificateKeys.warnBefore(tls));
-  }
-
-  private static int port(StrictConfig section, String key) {
-    return section.integer(key, 0, MAX_PORT);
-  }
-
-  private static int bindPort(StrictConfig section, int port) {
-    return section.isBlank("bind-port") ? port : port(section, "bind-port");
+        CertificateKeys.warnBefore(tls),
+        CertificateKeys.identities(tls));
   }
 
   private static OptionalInt optionalPort(StrictConfig ingress) {
-    return ingress.isBlank("port") ? OptionalInt.empty() : OptionalInt.of(port(ingress, "port"));
+    return ingress.isBlank("port") ? OptionalInt.empty() : OptionalInt.of(ingress.port("port"));
   }
 
   private static Duration seconds(long seconds) {

@@ -57,7 +57,7 @@ public final class SettingsCheck {
    * @param application the complete configuration, including Pekko's settings
    */
   public static List<Finding> checkDiscovery(NodeSettings settings, Config application) {
-    String method = settings.cluster().discovery();
+    String method = settings.cluster().discovery().method();
     boolean builtIn = Set.of("dns", "consul", "kubernetes").contains(method);
     String key = "pekko.discovery." + method + ".class";
     if (!settings.cluster().usesLookup() || builtIn || application.hasPath(key)) {
@@ -146,7 +146,12 @@ public final class SettingsCheck {
   private void checkDrainFitsGracePeriod() {
     NodeSettings.Drain drain = settings.drain();
     Duration maxDrainTime =
-        settings.cluster().confirmationTimeout().plus(drain.quietPeriod()).plus(drain.timeout());
+        settings
+            .cluster()
+            .registry()
+            .confirmTimeout()
+            .plus(drain.quietPeriod())
+            .plus(drain.timeout());
     if (maxDrainTime.compareTo(drain.gracePeriod()) >= 0) {
       warn(
           "actormesh.drain.patience",

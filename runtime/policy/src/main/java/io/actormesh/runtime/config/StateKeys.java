@@ -24,9 +24,7 @@ final class StateKeys {
       NodeSettings.Cluster cluster) {
     boolean dev = profile == NodeSettings.Profile.DEV;
     DatabaseUrl url = url(state);
-    // The node reads these keys from the configuration, so they are only validated here.
-    state.choice("serializer", Map.of("actormesh", true, "application", false));
-    var unused = state.optionalString("replaces", TextRule.LINE);
+
     return new StateSettings(
         url.jdbcUrl(),
         state.optionalString("user", TextRule.LINE).orElse(url.user()),
@@ -39,7 +37,9 @@ final class StateKeys {
         state.integer("connections", 1, MAX_CONNECTIONS),
         state.choice(
             "create-tables",
-            Map.of("auto", dev, "on", true, "off", false, "true", true, "false", false)));
+            Map.of("auto", dev, "on", true, "off", false, "true", true, "false", false)),
+        state.choice("serializer", Map.of("actormesh", true, "application", false)),
+        state.optionalString("replaces", TextRule.LINE).orElse("").strip());
   }
 
   private static DatabaseUrl url(StrictConfig state) {

@@ -12,6 +12,10 @@ import org.jetbrains.annotations.ApiStatus;
  * @param directory the directory of the embedded database
  * @param connections the maximum number of connections for actors
  * @param createsTables whether the node creates missing tables
+ * @param usesMeshSerializer whether stored types are written by the mesh's serializer instead of
+ *     the application's
+ * @param replacedDatabase the ID of the database that the operator has abandoned, or an empty
+ *     string
  * @hidden
  */
 @ApiStatus.Internal
@@ -22,9 +26,11 @@ public record StateSettings(
     Optional<Path> passwordFile,
     Path directory,
     int connections,
-    boolean createsTables) {
+    boolean createsTables,
+    boolean usesMeshSerializer,
+    String replacedDatabase) {
 
-  /** Creates settings without a password file. */
+  /** Creates settings with the mesh's serializer and without a password file. */
   public StateSettings(
       String url,
       String user,
@@ -32,7 +38,7 @@ public record StateSettings(
       Path directory,
       int connections,
       boolean createsTables) {
-    this(url, user, password, Optional.empty(), directory, connections, createsTables);
+    this(url, user, password, Optional.empty(), directory, connections, createsTables, true, "");
   }
 
   /** Returns whether the node uses an embedded database, which other nodes cannot read. */

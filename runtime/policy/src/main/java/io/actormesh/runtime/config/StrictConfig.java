@@ -154,6 +154,16 @@ public final class StrictConfig {
     return Math.toIntExact(read(key, value -> ParseResult.integer(value, min, max), (long) min));
   }
 
+  /** Reads a port, where 0 stands for an ephemeral port. */
+  int port(String key) {
+    return integer(key, 0, 65_535);
+  }
+
+  /** Reads a port, or returns {@code substitute} if the value is blank. */
+  int portOr(String key, int substitute) {
+    return isBlank(key) ? substitute : port(key);
+  }
+
   /** Reads an integer from 1 to {@code max}, or returns {@code auto} for the value {@code auto}. */
   public int integerOrAuto(String key, int max, int auto) {
     return integerOr(key, max, "auto", auto);

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.cluster.ClusterConfig;
-import io.actormesh.membership.cluster.ClusterSettings;
+import io.actormesh.membership.formation.FormationSettings;
 import io.actormesh.membership.lease.LeaseTerms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +23,8 @@ class ClusterConfigTest {
   @TempDir Path folder;
 
   @Test
-  void defaultsAreSuitableForProduction() {
-    Config config = config("");
+  void defaultsConfigureASafeCluster() {
+    Config config = config("node.version = 1.4.2");
     assertThat(config.getString("pekko.actor.provider")).isEqualTo("cluster");
     assertThat(config.getBoolean("pekko.actor.allow-java-serialization")).isFalse();
     assertThat(config.getInt("pekko.remote.artery.canonical.port")).isEqualTo(7355);
@@ -37,10 +37,9 @@ class ClusterConfigTest {
     assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after")).hasMinutes(3);
     assertThat(config.getDuration("pekko.cluster.down-removal-margin")).hasSeconds(15);
     assertThat(config.getString("pekko.cluster.app-version")).isEqualTo("1.4.2");
-    assertThat(config.getBoolean("pekko.coordinated-shutdown.exit-jvm")).isTrue();
     assertThat(
             config.getDuration("pekko.coordinated-shutdown.phases.before-service-unbind.timeout"))
-        .isGreaterThan(Duration.ofSeconds(30));
+        .isGreaterThan(settings("").drain().timeout());
   }
 
   @Test
@@ -147,41 +146,58 @@ class ClusterConfigTest {
                     .replace("%", pem.toString())
                 + " authority-file = \"%\" }".replace("%", pem.toString()));
     assertThat(config.getString("pekko.remote.artery.transport")).isEqualTo("tls-tcp");
-    assertThat(config.getString("actormesh.cluster.tls.key-file")).isEqualTo(pem.toString());
+    assertThat(config.getString("pekko.remote.artery.ssl.ssl-engine-provider"))
+        .endsWith("ClusterTlsEngines");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "cluster.split-brain.strategy = keep-me         | strategy: unknown strategy 'keep-me'",
-        "cluster.split-brain.strategy = static-quorum   | split-brain.quorum-size: 0",
-        "cluster.split-brain.stable-after = 0s          | split-brain.stable-after",
-        "cluster.port = 70000                           | cluster.port: 70000",
-        "cluster.host = ''                              | cluster.host",
-        "cluster.max-frame-size = 1k                    | max-frame-size",
-        "cluster.tls { enabled = true }                 | tls.key-file",
+        "cluster.split-brain.strategy = keep-me       | cluster.split-brain.strategy",
+        "cluster.split-brain.strategy = static-quorum | cluster.split-brain.strategy",
+        "cluster.split-brain.stable-after = 0s        | cluster.split-brain.stable-after",
+        "cluster.profile = [fast]                     | cluster.profile",
+        "cluster.port = 70000                         | cluster.port",
+        "cluster.host = \"\"                          | cluster.host",
+        "cluster.max-frame-size = 1k                  | cluster.max-frame-size",
+        "cluster.registry.max-entry-size = 1          | cluster.registry.max-entry-size",
+        "cluster.tls.enabled = true                   | cluster.tls.key-file",
+        "cluster.tls.identities = [{ ingress = on }]  | cluster.tls.identities[0].certificate",
+        "node.version = 1.2.3.4.5                     | node.version",
+        "discovery.method = seeds                     | discovery.method",
+        "discovery { method = seeds, seeds = [mesh] } | discovery.seeds",
+        "discovery.join-timeout = 0s                  | discovery.join-timeout",
+        "consul.address = \"http://my_agent:8500\"    | consul.address",
+        "consul.address = \"http://{agent}\"          | consul.address",
+        "consul.key-file = client.key                 | consul.certificate-file",
       })
-  void rejectsInvalidSettingAndReportsItsKey(String overrides, String problem) {
-    assertThatThrownBy(() -> config(overrides.replace("''", "\"\"")))
-        .isInstanceOf(MembershipException.class)
-        .hasMessageContaining(problem)
-        .hasMessageContaining("Fix: ");
+  void reportsAnInvalidSettingTogetherWithOtherErrors(String overrides, String key) {
+    assertThatThrownBy(() -> config(overrides + ", link.connections = 0"))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContainingAll("actormesh." + key, "actormesh.link.connections");
   }
 
   @Test
-  void rejectsInvalidApplicationVersion() {
-    Config actormesh = ConfigFactory.load().getConfig("actormesh");
-    assertThatThrownBy(
-            () -> ClusterSettings.from(actormesh, "1.2.3.4.5", Duration.ofSeconds(30), false))
-        .isInstanceOf(MembershipException.class)
-        .hasMessageContaining("1.2.3.4.5");
+  void nodeFormsItsOwnClusterByDefault() {
+    FormationSettings formation = settings("").cluster().discovery().formation("mesh", 7626, "dns");
+
+    assertThat(formation.method().describe()).isEqualTo("self");
+    assertThat(formation.joinTimeout()).hasSeconds(60);
+  }
+
+  @Test
+  void settingsDoNotPrintTheConsulToken() {
+    assertThat(settings("consul.token = s3cret").toString()).doesNotContain("s3cret");
   }
 
   private static Config config(String overrides) {
-    Config actormesh =
-        ConfigFactory.parseString(overrides)
-            .withFallback(ConfigFactory.load().getConfig("actormesh"));
-    return ClusterConfig.of(ClusterSettings.from(actormesh, "1.4.2", Duration.ofSeconds(30), true));
+    return ClusterConfig.of(settings(overrides).clusterSettings());
+  }
+
+  private static NodeSettings settings(String overrides) {
+    return NodeSettings.load(
+        ConfigFactory.parseString(overrides).atKey("actormesh").withFallback(ConfigFactory.load()),
+        Map.of());
   }
 }

@@ -16,7 +16,7 @@ public final class EmbeddedStoreCheck {
   /** Returns a stage that fails if the mesh remembers a database for one of the services. */
   public static CompletionStage<Done> run(DurableNode node, List<String> services) {
     String location = node.settings().state().toString();
-    String replaces = StoreVerifier.replacedIdentity(node);
+    String replaces = node.settings().state().replacedDatabase();
     return new ReplicatedStoreRecords(node.system())
         .read()
         .thenApply(

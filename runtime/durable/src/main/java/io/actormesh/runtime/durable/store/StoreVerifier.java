@@ -63,7 +63,7 @@ public final class StoreVerifier implements AutoCloseable {
     NodeId id = Membership.nodeId(node.system());
     String marker = StoreVerification.marker(id);
     boolean development = node.settings().profile() != NodeSettings.Profile.PROD;
-    String replaces = replacedIdentity(node);
+    String replaces = node.settings().state().replacedDatabase();
     this.node = node;
     this.services = services;
     this.location = node.settings().state().toString();
@@ -80,11 +80,6 @@ public final class StoreVerifier implements AutoCloseable {
             random,
             warning -> LOG.warn("{}", warning));
     var unused = PeerActors.<StoreRequest>serve(node.system(), ACTOR_NAME, this::onRequest);
-  }
-
-  /** Returns the ID of the database that the operator has abandoned, or an empty string. */
-  static String replacedIdentity(DurableNode node) {
-    return node.application().getString("actormesh.state.replaces").strip();
   }
 
   /** Starts the verification, and returns {@link #whenVerified}. */
