@@ -25,6 +25,10 @@
       <artifactId>actormesh-cluster-membership</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-contract</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

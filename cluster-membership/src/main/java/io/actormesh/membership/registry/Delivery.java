@@ -1,5 +1,6 @@
 package io.actormesh.membership.registry;
 
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
@@ -16,13 +17,13 @@ final class Delivery {
   /** The number of revisions that are sent before the peer must acknowledge the latest one. */
   private static final int WINDOW = 3;
 
-  private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_BACKOFF_FACTOR = 16;
   private static final int ROUND_TRIPS_BEFORE_RESEND = 2;
 
   /** The limit on a measurement, which may include an outage or a step of the clock. */
   private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(10);
 
-  private final Duration resendInterval;
+  private final ExponentialBackoff resendDelays;
   private Duration roundTrip;
   private long sentRevision = FULL_ENTRY;
   private Instant sentAt = Instant.EPOCH;
@@ -40,7 +41,8 @@ final class Delivery {
    * @param roundTrip the estimate that applies until the peer's first acknowledgment
    */
   Delivery(Duration resendInterval, Duration roundTrip) {
-    this.resendInterval = resendInterval;
+    this.resendDelays =
+        new ExponentialBackoff(resendInterval, resendInterval.multipliedBy(MAX_BACKOFF_FACTOR));
     this.roundTrip = roundTrip;
   }
 
@@ -65,7 +67,7 @@ final class Delivery {
   }
 
   private Duration resendDelay() {
-    Duration backoff = resendInterval.multipliedBy(1L << Math.min(MAX_DOUBLINGS, resends));
+    Duration backoff = resendDelays.after(resends);
     Duration measured = roundTrip.multipliedBy(ROUND_TRIPS_BEFORE_RESEND);
     return backoff.compareTo(measured) > 0 ? backoff : measured;
   }

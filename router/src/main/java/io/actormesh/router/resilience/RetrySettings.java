@@ -1,5 +1,6 @@
 package io.actormesh.router.resilience;
 
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -17,8 +18,6 @@ public record RetrySettings(Duration backoff, Duration maxBackoff, boolean failu
   public static final RetrySettings DEFAULTS =
       new RetrySettings(Duration.ofMillis(25), Duration.ofMillis(250), false);
 
-  private static final int MAX_DOUBLINGS = 30;
-
   /**
    * Returns the delay before a retry, chosen uniformly between 0 and {@code min(maxBackoff, backoff
    * * 2^(retry - 1))}. The jitter prevents callers that failed simultaneously from retrying
@@ -29,10 +28,7 @@ public record RetrySettings(Duration backoff, Duration maxBackoff, boolean failu
    * @param retry the number of the retry, starting at 1
    */
   public long backoffNanos(int retry, RandomGenerator random) {
-    int doublings = Math.min(Math.max(retry - 1, 0), MAX_DOUBLINGS);
-    long maxNanos = maxBackoff.toNanos();
-    long baseNanos = backoff.toNanos();
-    long boundNanos = baseNanos > maxNanos >> doublings ? maxNanos : baseNanos << doublings;
+    long boundNanos = new ExponentialBackoff(backoff, maxBackoff).after(retry - 1).toNanos();
     return boundNanos <= 0 ? 0 : random.nextLong(boundNanos + 1);
   }
 }

@@ -1,5 +1,6 @@
 package io.actormesh.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -60,7 +61,7 @@ class ArchitectureTest {
           .definedBy(MEMBERSHIP)
           .layer("throttle")
           .definedBy(THROTTLE)
-          .ignoreDependency(resideInAPackage(MEMBERSHIP), resideInAPackage(TIME))
+          .ignoreDependency(alwaysTrue(), resideInAPackage(TIME))
           .whereLayer("runtime")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("router")

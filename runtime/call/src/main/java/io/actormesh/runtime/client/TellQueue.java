@@ -2,6 +2,7 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.runtime.client.BufferedMessage.Drop;
 import io.actormesh.runtime.client.BufferedMessage.Target;
+import io.actormesh.runtime.time.ExponentialBackoff;
 import io.actormesh.runtime.time.Timers.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TellQueue {
 
-  private static final long MIN_BACKOFF_NANOS = Duration.ofMillis(10).toNanos();
-  private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(10), Duration.ofSeconds(1));
 
   private final TellBuffer buffer;
   private final Target target;
@@ -144,7 +145,7 @@ final class TellQueue {
     private final BufferedMessage message;
     private final long addedNanos;
     private long deadlineNanos;
-    private long backoffNanos = MIN_BACKOFF_NANOS;
+    private int retries;
 
     /** The timer for the expiry or the next retry, or null while the message is in flight. */
     private @Nullable Timer timer;
@@ -220,15 +221,14 @@ final class TellQueue {
     @Override
     public boolean retry() {
       synchronized (TellQueue.this) {
+        Duration backoff = BACKOFF.after(retries);
         if (!active.contains(this)
             || buffer.isClosed()
-            || deadlineNanos - buffer.timers.nowNanos() <= backoffNanos) {
+            || deadlineNanos - buffer.timers.nowNanos() <= backoff.toNanos()) {
           return false;
         }
-        timer =
-            buffer.timers.schedule(
-                Duration.ofNanos(backoffNanos), () -> buffer.executor.execute(this::resend));
-        backoffNanos = Math.min(MAX_BACKOFF_NANOS, 2 * backoffNanos);
+        timer = buffer.timers.schedule(backoff, () -> buffer.executor.execute(this::resend));
+        retries++;
         return true;
       }
     }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.external;
 
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -18,14 +19,15 @@ final class LookupSchedule {
 
   private final Duration interval;
   private final RandomGenerator random;
-  private Duration backoff;
+  private Duration initialBackoff;
+  private int failures;
   private int unchanged;
 
   LookupSchedule(Duration interval, RandomGenerator random) {
     this.interval = interval;
     this.random = random;
     // Calls fail until the first lookup succeeds, so it is retried sooner.
-    this.backoff = min(interval, SECOND);
+    this.initialBackoff = min(interval, SECOND);
   }
 
   /**
@@ -35,7 +37,8 @@ final class LookupSchedule {
    * @param elapsed the duration of the lookup
    */
   Duration afterResult(boolean watching, boolean changed, Duration elapsed) {
-    backoff = interval;
+    initialBackoff = interval;
+    failures = 0;
     unchanged =
         changed || elapsed.compareTo(SECOND) >= 0 ? 0 : Math.min(MAX_UNCHANGED, unchanged + 1);
     if (!watching) {
@@ -47,8 +50,9 @@ final class LookupSchedule {
 
   /** Returns the delay after a failure: an exponential backoff, plus up to half of it as jitter. */
   Duration afterFailure(Duration retryAfter) {
+    Duration backoff =
+        new ExponentialBackoff(initialBackoff, max(interval, MAX_BACKOFF)).after(failures++);
     Duration delay = max(backoff, min(retryAfter, MAX_RETRY_AFTER));
-    backoff = min(backoff.multipliedBy(2), max(interval, MAX_BACKOFF));
     return delay.plusNanos(random.nextLong(delay.toNanos() / 2));
   }
 

@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
+import io.actormesh.runtime.time.ExponentialBackoff;
 import java.time.Duration;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
@@ -154,8 +155,7 @@ final class SingletonActor {
 
   private Duration backoff() {
     Restart policy = singletons.plan().policies().of(service).current().restart();
-    long doubled = policy.minBackoff().toMillis() << Math.min(failures++, 20);
-    return Duration.ofMillis(Math.min(doubled, policy.maxBackoff().toMillis()));
+    return new ExponentialBackoff(policy.minBackoff(), policy.maxBackoff()).after(failures++);
   }
 
   private Behavior<Command> onRetry(Retry retry) {
