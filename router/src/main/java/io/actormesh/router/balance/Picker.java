@@ -42,6 +42,11 @@ public interface Picker {
     return true;
   }
 
+  /** Returns a human-readable reason why an endpoint is not {@linkplain #admits admitted}. */
+  default String exclusion() {
+    return "excluded by a routing rule";
+  }
+
   /**
    * Returns whether the endpoint is one of this picker's endpoints but is outside the caller's
    * current subset.

@@ -58,8 +58,6 @@ final class ExplanationParts {
     if (call.tried(endpoint)) {
       return "already tried";
     }
-    return endpoint.isRemoteCluster() || picker.admits(endpoint, call)
-        ? ""
-        : "excluded by a routing rule";
+    return endpoint.isRemoteCluster() || picker.admits(endpoint, call) ? "" : picker.exclusion();
   }
 }

@@ -110,6 +110,11 @@ public final class PartitionPicker implements Picker {
   }
 
   @Override
+  public String exclusion() {
+    return "does not hold the key's partition";
+  }
+
+  @Override
   public boolean canReach(Endpoint endpoint, RoutedCall call) {
     for (Endpoint holder : holders(call)) {
       if (holder.id().equals(endpoint.id())) {

@@ -152,6 +152,10 @@ class KeyedPlacementTest {
 
     assertThat(route.picked()).isEqualTo("node-" + index + "/0");
     assertThat(route.rule()).startsWith("account asked is in partition ").contains(" of 64");
+    assertThat(route.candidates())
+        .filteredOn(candidate -> !candidate.endpoint().equals(route.picked()))
+        .extracting(Explanation.Candidate::excluded)
+        .containsOnly("does not hold the key's partition");
   }
 
   @Test
