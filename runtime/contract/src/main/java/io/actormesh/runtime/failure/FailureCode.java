@@ -98,7 +98,7 @@ public enum FailureCode {
       "MESH-SERVICE-FAILED",
       500,
       YES,
-      "The service threw an exception while processing the call.",
+      "The service failed while processing the call.",
       "Check the serving node's log for the exception. An actor that has stopped is replaced automatically."),
   SERVICE_STOPPED(
       "MESH-SERVICE-STOPPED",
