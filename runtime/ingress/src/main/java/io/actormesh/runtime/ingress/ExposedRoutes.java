@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -7,7 +8,6 @@ import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.PathText;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteConflicts;
-import io.actormesh.runtime.ingress.route.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteMatch;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class ExposedRoutes {
    * @throws RouteException if the routes of two services conflict
    */
   public ExposedRoutes(Collection<? extends ExposedService<?>> exposed) {
-    RouteFindings findings = new RouteFindings();
+    ContractFindings findings = new ContractFindings();
     RouteConflicts conflicts = new RouteConflicts(findings);
     for (ExposedService<?> service : exposed) {
       services.put(service.contract().name(), service);

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.codec.mapping.MappingCheck;
 import io.actormesh.runtime.codec.mapping.MappingProblem;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
@@ -10,7 +11,6 @@ import io.actormesh.runtime.ingress.route.ResponseMapping;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
 import io.actormesh.runtime.ingress.route.RouteConflicts;
-import io.actormesh.runtime.ingress.route.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.RouteStream;
 import io.actormesh.runtime.ingress.route.RouteTemplate;
@@ -61,7 +61,7 @@ public final class ExposedService<C> {
    *     conflict or cannot hide its data; the exception lists all problems
    */
   public static <C> ExposedService<C> of(ServiceContract<C> contract, IngressRoutes<C> declared) {
-    RouteFindings findings = new RouteFindings();
+    ContractFindings findings = new ContractFindings();
     RouteBuilder<C> builder = new RouteBuilder<>(contract, findings);
     declared.declare(builder);
     List<Route<C>> routes = new ArrayList<>();
@@ -81,10 +81,10 @@ public final class ExposedService<C> {
   }
 
   private static <C> void checkJsonMapping(
-      ServiceContract<C> contract, List<Route<C>> routes, RouteFindings findings) {
+      ServiceContract<C> contract, List<Route<C>> routes, ContractFindings findings) {
     MappingCheck check = MappingCheck.of(routes.stream().map(Route::operation).toList());
     for (MappingProblem error : check.errors()) {
-      findings.setCurrentRoute(error.where());
+      findings.setLocation(error.where());
       findings.add(error.problem(), error.fix());
     }
     for (MappingProblem warning : check.warnings()) {
@@ -96,10 +96,10 @@ public final class ExposedService<C> {
     return routes.stream().anyMatch(route -> route.request().entityKey().isPresent());
   }
 
-  private static <C> void requireEntityKey(List<Route<C>> routes, RouteFindings findings) {
+  private static <C> void requireEntityKey(List<Route<C>> routes, ContractFindings findings) {
     for (Route<C> route : routes) {
       if (route.request().entityKey().isEmpty()) {
-        findings.setCurrentRoute(route.label());
+        findings.setLocation(route.label());
         findings.add(
             "the route has no entity key, but other routes of the service have one",
             "Add a path parameter for the key, and pass its name to entityKey()");

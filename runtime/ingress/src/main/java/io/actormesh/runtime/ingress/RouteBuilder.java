@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteBinding;
-import io.actormesh.runtime.ingress.route.RouteFindings;
 import io.actormesh.runtime.ingress.route.RouteMethod;
 import io.actormesh.runtime.ingress.route.SseBinding;
 import io.actormesh.runtime.ingress.route.SseComponents;
@@ -33,11 +33,11 @@ import java.util.function.Consumer;
 public final class RouteBuilder<C> {
 
   private final ServiceContract<C> contract;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
   private final List<Route<C>> routes = new ArrayList<>();
   private final Map<Operation<C>, SseComponents> events = new HashMap<>();
 
-  RouteBuilder(ServiceContract<C> contract, RouteFindings findings) {
+  RouteBuilder(ServiceContract<C> contract, ContractFindings findings) {
     this.contract = contract;
     this.findings = findings;
   }
@@ -121,7 +121,7 @@ public final class RouteBuilder<C> {
    */
   @CanIgnoreReturnValue
   public RouteBuilder<C> sse(Class<? extends C> message, Consumer<SseEvents> configurer) {
-    findings.setCurrentRoute("sse " + message.getSimpleName());
+    findings.setLocation("sse " + message.getSimpleName());
     SseEvents mapping = new SseEvents();
     configurer.accept(mapping);
     SseComponents components = mapping.components();
@@ -147,7 +147,7 @@ public final class RouteBuilder<C> {
       String template,
       Class<? extends C> message,
       Consumer<RouteOptions> configurer) {
-    findings.setCurrentRoute(method + " " + template);
+    findings.setLocation(method + " " + template);
     RouteOptions options = new RouteOptions(findings);
     configurer.accept(options);
     new RouteBinding<>(contract, findings)

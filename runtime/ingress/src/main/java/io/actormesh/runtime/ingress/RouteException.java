@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.contract.ContractException.Finding;
-import io.actormesh.runtime.ingress.route.RouteFindings;
+import io.actormesh.runtime.contract.ContractFindings;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -25,7 +25,7 @@ public final class RouteException extends IllegalArgumentException {
     this.findings = List.copyOf(findings);
   }
 
-  static void throwIfAny(String subject, RouteFindings findings) {
+  static void throwIfAny(String subject, ContractFindings findings) {
     if (findings.count() > 0) {
       throw new RouteException(subject, findings.list());
     }

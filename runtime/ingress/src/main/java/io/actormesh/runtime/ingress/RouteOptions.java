@@ -1,12 +1,12 @@
 package io.actormesh.runtime.ingress;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.RequestMapping;
 import io.actormesh.runtime.ingress.route.RouteDeclaration;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ReplyStatus;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ResponseHeader;
-import io.actormesh.runtime.ingress.route.RouteFindings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.Set;
  */
 public final class RouteOptions {
 
-  private final RouteFindings findings;
+  private final ContractFindings findings;
   private final Set<String> called = new HashSet<>();
   private final List<HeaderParameter> requestHeaders = new ArrayList<>();
   private final List<ReplyStatus> replyStatuses = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class RouteOptions {
   private boolean notFoundIfEmpty;
   private Optional<String> replyComponent = Optional.empty();
 
-  RouteOptions(RouteFindings findings) {
+  RouteOptions(ContractFindings findings) {
     this.findings = findings;
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.ContractFindings;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,7 +40,7 @@ final class HeaderNames {
 
   private HeaderNames() {}
 
-  static void checkRequest(HeaderParameter header, RouteFindings findings) {
+  static void checkRequest(HeaderParameter header, ContractFindings findings) {
     checkSyntax(header.location(), header.name(), findings);
     String lowercase = header.name().toLowerCase(Locale.ROOT);
     if (!header.cookie() && lowercase.equals("cookie")) {
@@ -51,7 +52,7 @@ final class HeaderNames {
     }
   }
 
-  static void checkResponse(String name, RouteFindings findings) {
+  static void checkResponse(String name, ContractFindings findings) {
     checkSyntax("response header", name, findings);
     String lowercase = name.toLowerCase(Locale.ROOT);
     String label = "response header '" + name + "'";
@@ -71,7 +72,7 @@ final class HeaderNames {
     return REPEATABLE.contains(name.toLowerCase(Locale.ROOT));
   }
 
-  private static void checkSyntax(String kind, String name, RouteFindings findings) {
+  private static void checkSyntax(String kind, String name, ContractFindings findings) {
     if (!TOKEN.matcher(name).matches()) {
       findings.add(
           "invalid " + kind + " name '" + name + "'",

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -83,7 +84,7 @@ public final class HeaderTemplate {
   }
 
   /** Returns whether the syntax of a template is valid, and adds a finding if it is not. */
-  static boolean checkSyntax(String name, String template, RouteFindings findings) {
+  static boolean checkSyntax(String name, String template, ContractFindings findings) {
     String label = "response header '" + name + "'";
     if (template.isBlank()
         || template.length() > MAX_LENGTH

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;
@@ -15,12 +16,12 @@ import java.util.Set;
 final class RequestMappingCheck {
 
   private final Operation<?> operation;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
 
   /** The part of the request that supplies each component, keyed by component name. */
   private final Map<String, String> sources = new HashMap<>();
 
-  RequestMappingCheck(Operation<?> operation, RouteFindings findings) {
+  RequestMappingCheck(Operation<?> operation, ContractFindings findings) {
     this.operation = operation;
     this.findings = findings;
   }

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.RouteDeclaration.ResponseHeader;
@@ -17,7 +18,7 @@ final class ResponseHeaderBinding {
 
   private final Operation<?> operation;
   private final RouteDeclaration declared;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
 
   /** Selects the message components that the route binds by name. */
   private final Predicate<String> bound;
@@ -30,7 +31,7 @@ final class ResponseHeaderBinding {
       Operation<?> operation,
       RouteDeclaration declared,
       Predicate<String> bound,
-      RouteFindings findings) {
+      ContractFindings findings) {
     this.bound = bound;
     this.operation = operation;
     this.declared = declared;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.route;
 import io.actormesh.runtime.codec.mapping.ValueMapping;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;
@@ -21,7 +22,7 @@ final class ResponseMappingBuilder {
   private final RouteMethod method;
   private final Operation<?> operation;
   private final RouteDeclaration declared;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
 
   /** Selects the message components that the route binds by name. */
   private final Predicate<String> bound;
@@ -31,7 +32,7 @@ final class ResponseMappingBuilder {
       Operation<?> operation,
       RouteDeclaration declared,
       Predicate<String> bound,
-      RouteFindings findings) {
+      ContractFindings findings) {
     this.bound = bound;
     this.method = method;
     this.operation = operation;
@@ -162,7 +163,7 @@ final class ResponseMappingBuilder {
 
   /** Returns the members that are subtypes of a type, and adds a finding if there are none. */
   static List<CompositeShape> subtypes(
-      String option, Class<?> type, List<CompositeShape> members, RouteFindings findings) {
+      String option, Class<?> type, List<CompositeShape> members, ContractFindings findings) {
     List<CompositeShape> found =
         members.stream().filter(member -> type.isAssignableFrom(member.rawType())).toList();
     if (found.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.ingress.problem.RetryStatuses;
 import java.util.Set;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -25,7 +26,7 @@ final class ResponseStatuses {
    * @param option the declaration for use in messages, such as {@code status(201)}
    */
   static void check(
-      String option, int status, int min, int max, RouteMethod method, RouteFindings findings) {
+      String option, int status, int min, int max, RouteMethod method, ContractFindings findings) {
     if (RetryStatuses.isRetried(status) || RESENT.contains(status) || status / 100 == 5) {
       findings.add(
           option + " makes clients retry a request that the service has already processed",

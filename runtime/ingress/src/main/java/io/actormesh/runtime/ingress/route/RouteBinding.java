@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.codec.JsonText;
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
@@ -17,9 +18,9 @@ import java.util.stream.Collectors;
 public final class RouteBinding<C> {
 
   private final ServiceContract<C> contract;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
 
-  public RouteBinding(ServiceContract<C> contract, RouteFindings findings) {
+  public RouteBinding(ServiceContract<C> contract, ContractFindings findings) {
     this.contract = contract;
     this.findings = findings;
   }

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.ContractFindings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,10 @@ import java.util.Map;
 /** Detects conflicting routes, which have the same method and match the same paths. */
 public final class RouteConflicts {
 
-  private final RouteFindings findings;
+  private final ContractFindings findings;
   private final Map<String, Route<?>> seen = new HashMap<>();
 
-  public RouteConflicts(RouteFindings findings) {
+  public RouteConflicts(ContractFindings findings) {
     this.findings = findings;
   }
 
@@ -18,7 +19,7 @@ public final class RouteConflicts {
     for (Route<?> route : routes) {
       Route<?> other = seen.putIfAbsent(route.method() + " " + route.template().shape(), route);
       if (other != null) {
-        findings.setCurrentRoute(route.label());
+        findings.setLocation(route.label());
         findings.add(
             "the route conflicts with " + other + " of " + target(other),
             "Change the path or method of one of the routes, or remove one of them");

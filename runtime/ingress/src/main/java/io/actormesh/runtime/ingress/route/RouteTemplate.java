@@ -1,8 +1,11 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.contract.ContractFindings;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,18 +65,18 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
   }
 
   /** Parses a template and adds any problems to {@code findings}. */
-  static RouteTemplate parse(String template, RouteFindings findings) {
+  static RouteTemplate parse(String template, ContractFindings findings) {
     Matcher withQuery = QUERY.matcher(template);
     boolean hasQuery = withQuery.matches();
     String path = hasQuery ? withQuery.group("path") : template;
     List<String> query = hasQuery ? names(withQuery.group("names"), findings) : List.of();
     RouteTemplate parsed = new RouteTemplate(path, segments(path, findings), query);
-    findings.checkDuplicates(parsed.parameters());
-    findings.checkDuplicates(query);
+    checkDuplicates(parsed.parameters(), findings);
+    checkDuplicates(query, findings);
     return parsed;
   }
 
-  private static List<String> names(String list, RouteFindings findings) {
+  private static List<String> names(String list, ContractFindings findings) {
     List<String> names = List.of(list.split(",", -1));
     for (String name : names) {
       checkName(name, findings);
@@ -81,7 +84,7 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     return names;
   }
 
-  private static List<Segment> segments(String path, RouteFindings findings) {
+  private static List<Segment> segments(String path, ContractFindings findings) {
     if (!path.startsWith("/")) {
       findings.add("the path does not start with '/'", "Use '/" + path + "'");
       return List.of();
@@ -95,7 +98,7 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     return segments;
   }
 
-  private static Segment segment(String text, RouteFindings findings) {
+  private static Segment segment(String text, ContractFindings findings) {
     Matcher parameter = PARAMETER.matcher(text);
     if (parameter.matches()) {
       checkName(parameter.group("name"), findings);
@@ -109,11 +112,20 @@ public record RouteTemplate(String text, List<Segment> segments, List<String> qu
     return new Segment(text, false);
   }
 
-  private static void checkName(String name, RouteFindings findings) {
+  private static void checkName(String name, ContractFindings findings) {
     if (!NAME.matcher(name).matches()) {
       findings.add(
           "invalid parameter name '" + name + "'",
           "Use the name of a message component, as in {id} or {?page,size}");
+    }
+  }
+
+  private static void checkDuplicates(List<String> parameters, ContractFindings findings) {
+    Set<String> seen = new HashSet<>();
+    for (String parameter : parameters) {
+      if (!seen.add(parameter)) {
+        findings.add("duplicate parameter '" + parameter + "'", "Use each parameter only once");
+      }
     }
   }
 }

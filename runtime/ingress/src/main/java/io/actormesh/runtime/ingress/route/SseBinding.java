@@ -1,6 +1,7 @@
 package io.actormesh.runtime.ingress.route;
 
 import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;
@@ -11,9 +12,9 @@ import java.util.Optional;
 public final class SseBinding<C> {
 
   private final ServiceContract<C> contract;
-  private final RouteFindings findings;
+  private final ContractFindings findings;
 
-  public SseBinding(ServiceContract<C> contract, RouteFindings findings) {
+  public SseBinding(ServiceContract<C> contract, ContractFindings findings) {
     this.contract = contract;
     this.findings = findings;
   }
