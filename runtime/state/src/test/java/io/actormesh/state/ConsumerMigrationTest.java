@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how consumers are added to existing databases, starting with those of commit 74b6f80b. */
+/** Tests how consumers are added to existing databases, starting with those of Preview 2. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ConsumerMigrationTest {
 
@@ -124,6 +124,7 @@ class ConsumerMigrationTest {
   }
 
   @Test
+  @Tag("extended")
   void customNamesWorkOnH2() throws Exception {
     String url = ConsumerFixture.h2("custom-names");
     checkCustomNames(url, Schema.persistence(Database.H2).replace("PUBLIC.", ""));

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that internal types stay out of API signatures and out of the published Javadoc. */
@@ -64,6 +65,7 @@ class ApiBoundaryTest {
   }
 
   @Test
+  @Tag("extended")
   void javadocIsPublishedForExactlyThePackagesThatContainApiTypes() throws IOException {
     Set<String> published =
         JAVADOC_PACKAGE

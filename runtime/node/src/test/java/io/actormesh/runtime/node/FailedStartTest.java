@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class FailedStartTest {
 
   private static final Config SETTINGS =
@@ -57,7 +58,6 @@ class FailedStartTest {
 
   @ParameterizedTest
   @MethodSource("steps")
-  @Tag("extended")
   void failedStartLeaksNoThreadsOrPorts(String step) {
     assertStartFailsAt(step, SETTINGS);
     assertNoLeaks();
@@ -96,7 +96,6 @@ class FailedStartTest {
   }
 
   @Test
-  @Tag("extended")
   void portInUseIsReportedAndOtherPortsAreReleased() throws IOException {
     for (int port : ports) {
       try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
