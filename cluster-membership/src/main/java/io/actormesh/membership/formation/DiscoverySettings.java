@@ -27,7 +27,7 @@ public record DiscoverySettings(
    *
    * @param name the name to look up, or empty for the cluster name
    * @param contactPort the port of nodes that are discovered without one, or 0 for the admin port
-   * @param nameservers the DNS servers, or an empty list for those of the operating system
+   * @param nameservers the DNS servers, or an empty list for the operating system's servers
    * @param namespace the Kubernetes namespace, or empty for the pod's own
    */
   public record Query(

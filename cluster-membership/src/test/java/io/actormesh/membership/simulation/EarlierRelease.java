@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A model of the lease and the crash removal of release de42a1c3, for meshes with mixed versions.
+ * A model of the lease and the crash removal of Preview 4, for meshes with mixed versions.
  *
  * <p>It differs in two ways. It requests confirmations from all members once per second, instead of
  * from a majority and a witness. It also has no early removal, which needs the votes of all other

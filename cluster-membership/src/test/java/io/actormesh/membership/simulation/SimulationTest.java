@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Shows that the simulation passes what release de42a1c3 handles, and finds its known faults. */
+/** Shows that the simulation passes what Preview 4 handles, and finds its known faults. */
 @OptimizingJvm
 class SimulationTest {
 

@@ -76,7 +76,7 @@ final class RemoteClusterReader {
 
   private static void checkComplete(RemoteClusterSettings cluster, InheritingSection section) {
     StrictConfig own = section.own();
-    // An invalid list has been reported, and shows what the section is meant for.
+    // An invalid list counts as set, because its error has already been reported.
     boolean calls = !cluster.addresses().isEmpty() || !own.isValid("addresses");
     boolean exports = !cluster.exports().isEmpty() || !own.isValid("exports");
     if (!calls && !exports) {

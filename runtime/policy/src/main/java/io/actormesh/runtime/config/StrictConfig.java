@@ -154,7 +154,7 @@ public final class StrictConfig {
     return Math.toIntExact(read(key, value -> ParseResult.integer(value, min, max), (long) min));
   }
 
-  /** Reads a port, where 0 stands for an ephemeral port. */
+  /** Reads a port. The value 0 selects an ephemeral port. */
   int port(String key) {
     return integer(key, 0, 65_535);
   }
