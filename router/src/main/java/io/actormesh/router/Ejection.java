@@ -21,6 +21,7 @@ public final class Ejection {
    * @param untilNanos the earliest time at which a probe call may be sent
    * @param times the number of recent ejections, including the current ejection
    * @param onTrial whether a probe call is in flight
+   * @hidden
    */
   public record State(String reason, long sinceNanos, long untilNanos, int times, boolean onTrial) {
 

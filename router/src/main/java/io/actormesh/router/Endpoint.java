@@ -204,6 +204,7 @@ public final class Endpoint {
    * @param weight the weight relative to other endpoints; the default is 1
    * @param schema the schemas of the service's operations on the endpoint's node, one per line
    * @param codecs the codecs that the node reads in addition to those of every release
+   * @hidden
    */
   public record EndpointInfo(
       String label,

@@ -12,7 +12,11 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class NodeHealth {
 
-  /** The state of this node's connection to the peer. */
+  /**
+   * The state of this node's connection to the peer.
+   *
+   * @hidden
+   */
   public enum Contact {
     /** No connection has been established yet, so the peer is assumed to be healthy. */
     UNTRIED,

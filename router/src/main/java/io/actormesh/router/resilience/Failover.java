@@ -15,7 +15,11 @@ public final class Failover {
 
   private Failover() {}
 
-  /** The classification of a failed attempt. */
+  /**
+   * The classification of a failed attempt.
+   *
+   * @hidden
+   */
   public enum Evidence {
     /** The request never left this node. */
     UNSENT(true),
@@ -53,7 +57,11 @@ public final class Failover {
     }
   }
 
-  /** The action to take after a failed attempt. */
+  /**
+   * The action to take after a failed attempt.
+   *
+   * @hidden
+   */
   public enum Verdict {
     /** Fails the call with the attempt's failure. */
     FAIL,

@@ -40,7 +40,11 @@ public final class Hedger {
   /** The moving average of the candidates' utilization. A concurrent update may be lost. */
   private volatile double averageUtilization;
 
-  /** The decision for a call whose hedge delay has elapsed. */
+  /**
+   * The decision for a call whose hedge delay has elapsed.
+   *
+   * @hidden
+   */
   public enum Verdict {
     /** The hedge must be sent. It has been charged to the retry budget. */
     SEND,

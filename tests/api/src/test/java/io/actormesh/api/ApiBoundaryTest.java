@@ -30,6 +30,11 @@ class ApiBoundaryTest {
   private static final Pattern INTERNAL_DECLARATION =
       Pattern.compile("(@hidden\\s*\\*/\\s*)?@ApiStatus\\.Internal");
 
+  /** Matches a public nested type, with the preceding {@code @hidden} tag as group 1. */
+  private static final Pattern NESTED_TYPE =
+      Pattern.compile(
+          "(@hidden\\s*\\*/)?(\\n +@\\w.*)*\\n +public ([a-z-]+ )*(record|class|interface|enum) ");
+
   @ApiStatus.Internal
   public static class Hidden {}
 
@@ -67,14 +72,7 @@ class ApiBoundaryTest {
   @Test
   @Tag("extended")
   void javadocIsPublishedForExactlyThePackagesThatContainApiTypes() throws IOException {
-    Set<String> published =
-        JAVADOC_PACKAGE
-            .matcher(Files.readString(ROOT.resolve("pom.xml")))
-            .results()
-            .map(match -> match.group(1).replace('/', '.'))
-            .collect(toSet());
-
-    assertThat(published)
+    assertThat(publishedPackages())
         .as("the sourceFileIncludes of the Javadoc plugin in pom.xml")
         .containsExactlyInAnyOrderElementsOf(
             ApiBoundary.apiTypes(ApiBoundary.LIBRARY).stream()
@@ -99,6 +97,35 @@ class ApiBoundaryTest {
     assertThat(visible)
         .as("End the Javadoc before each @ApiStatus.Internal with the tag @hidden")
         .isEmpty();
+  }
+
+  /** Javadoc publishes the nested types of a hidden type, and crashes on some of them in JDK 17. */
+  @Test
+  void nestedTypesOfInternalTypesAreHiddenFromJavadoc() throws IOException {
+    Set<String> published = publishedPackages();
+    List<Path> visible = new ArrayList<>();
+    for (String module : List.of("runtime", "cluster-membership", "router", "throttle")) {
+      for (Path source : mainSources(ROOT.resolve(module))) {
+        String text = Files.readString(source);
+        if (text.contains("\n@ApiStatus.Internal")
+            && published.stream().anyMatch(name -> text.startsWith("package " + name + ";"))
+            && NESTED_TYPE.matcher(text).results().anyMatch(type -> type.group(1) == null)) {
+          visible.add(source);
+        }
+      }
+    }
+
+    assertThat(visible)
+        .as("End the Javadoc of each public nested type with the tag @hidden")
+        .isEmpty();
+  }
+
+  private static Set<String> publishedPackages() throws IOException {
+    return JAVADOC_PACKAGE
+        .matcher(Files.readString(ROOT.resolve("pom.xml")))
+        .results()
+        .map(match -> match.group(1).replace('/', '.'))
+        .collect(toSet());
   }
 
   /**

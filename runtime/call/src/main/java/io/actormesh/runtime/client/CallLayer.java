@@ -42,7 +42,11 @@ public interface CallLayer {
   /** Fails any calls that are waiting in this layer. Invoked when the node stops. */
   default void close() {}
 
-  /** The entry point of the next inner layer. */
+  /**
+   * The entry point of the next inner layer.
+   *
+   * @hidden
+   */
   @FunctionalInterface
   interface NextLayer {
     void forward(Call<?> call);

@@ -45,6 +45,7 @@ public record ClientEnvironment(
    * @param groups a fast test of whether this node belongs to the named group of a traffic rule
    * @param hedgeTimer the scheduler for hedge delays
    * @param clock the application clock
+   * @hidden
    */
   public record Node(
       String name,
@@ -82,6 +83,7 @@ public record ClientEnvironment(
    * @param routes returns the route for a service name
    * @param links returns the link to an endpoint's node
    * @param quotas this node's state of the cluster-wide quotas
+   * @hidden
    */
   public record Routing(
       Function<String, ServiceRoute> routes,
@@ -96,6 +98,7 @@ public record ClientEnvironment(
    * @param placeholder the reply ref that is passed to message factories
    * @param encodesLocalCalls whether a local call fails like a remote one if it cannot be encoded
    * @param validator the enforcement of the constraints of messages
+   * @hidden
    */
   public record Encoding(
       Function<String, PayloadCodec> codecs,
@@ -122,6 +125,7 @@ public record ClientEnvironment(
    * @param completions the executor that completes the futures. It must start each task immediately
    *     instead of queueing it, because an earlier task may be blocked in an application callback
    * @param completionThreads the maximum number of threads that complete futures concurrently
+   * @hidden
    */
   public record Futures(Executor callbacks, Executor completions, int completionThreads) {}
 
@@ -133,6 +137,7 @@ public record ClientEnvironment(
    * @param tap the registry of open taps, which receive completed calls
    * @param tracing the factory for call and attempt spans, or null if tracing is disabled
    * @param lostContexts the reporter of calls that have lost their request's context
+   * @hidden
    */
   public record Observation(
       CallMetrics metrics,

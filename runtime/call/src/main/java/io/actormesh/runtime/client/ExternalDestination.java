@@ -23,7 +23,11 @@ public record ExternalDestination(
     AccessGate gate,
     Predicate<String> hasConfiguredDeadline) {
 
-  /** The state of the service's discovery. Thread-safe. */
+  /**
+   * The state of the service's discovery. Thread-safe.
+   *
+   * @hidden
+   */
   public interface Discovery {
 
     /** Returns whether the first lookup had not yet completed at the given time. */

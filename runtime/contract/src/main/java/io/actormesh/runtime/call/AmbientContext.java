@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Internal
 public final class AmbientContext {
-  /** A check of the thread's context each time that it is read. */
+  /**
+   * A check of the thread's context each time that it is read.
+   *
+   * @hidden
+   */
   public interface Guard {
     /** Returns the context that applies to the running code, or null if none does. */
     @Nullable CallContext check(CallContext context);
@@ -23,6 +27,7 @@ public final class AmbientContext {
    * barrier makes each store into a thread-local variable more expensive than an allocation.
    *
    * @param logged the context whose entries are in the MDC
+   * @hidden
    */
   public record Frame(
       @Nullable CallContext context, @Nullable Guard guard, @Nullable CallContext logged) {}

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class NestedCalls {
 
-  /** A nested call. The calls in flight form a doubly linked list, in the order of their start. */
+  /**
+   * A nested call. The calls in flight form a doubly linked list, in the order of their start.
+   *
+   * @hidden
+   */
   public static final class Entry {
     private final String service;
     private final String operation;
@@ -38,6 +42,7 @@ public final class NestedCalls {
    * @param text the targets and the error code. It has no error message, because the ingress shows
    *     it to external clients
    * @param sinceNanos the earliest start of a described call
+   * @hidden
    */
   public record Summary(String text, long sinceNanos) {}
 

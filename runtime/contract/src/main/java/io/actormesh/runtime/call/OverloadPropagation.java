@@ -23,7 +23,11 @@ public final class OverloadPropagation {
 
   private final ConcurrentMap<String, Operation> operations = new ConcurrentHashMap<>();
 
-  /** The downstream overload state of one operation hosted on this node. */
+  /**
+   * The downstream overload state of one operation hosted on this node.
+   *
+   * @hidden
+   */
   public static final class Operation {
 
     private volatile int observedLevel;

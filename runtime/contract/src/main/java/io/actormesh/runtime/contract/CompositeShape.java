@@ -64,6 +64,7 @@ public final class CompositeShape implements Shape {
    * @param tag a stable number derived from the name; it is unique within the record, and its low
    *     three bits are zero
    * @param index the position among all components of the Java record
+   * @hidden
    */
   public record Component(
       String name, Type type, Shape shape, boolean required, int tag, int index) {}

@@ -17,7 +17,11 @@ public interface JsonForm {
   /** Reads JSON whose syntax, size and depth have been checked. */
   @Nullable Object read(String json) throws IOException;
 
-  /** The form of a type that external clients cannot use. */
+  /**
+   * The form of a type that external clients cannot use.
+   *
+   * @hidden
+   */
   record Unavailable(String problem, String fix) implements JsonForm {
     @Override
     public String write(Object value) {

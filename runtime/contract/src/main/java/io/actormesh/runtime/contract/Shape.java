@@ -35,6 +35,7 @@ public sealed interface Shape
    *
    * @param rawType the class of the value, which is the primitive class for a primitive component
    * @param name the name of the type in schemas; a primitive and its wrapper have the same name
+   * @hidden
    */
   record Scalar(Class<?> rawType, String name) implements Shape {}
 
@@ -43,6 +44,7 @@ public sealed interface Shape
    *
    * @param rawType the enum class
    * @param constants the constants in declaration order
+   * @hidden
    */
   record Constants(Class<?> rawType, List<Enum<?>> constants) implements Shape {
     /** Creates an enum shape with an immutable copy of {@code constants}. */
@@ -56,6 +58,7 @@ public sealed interface Shape
    *
    * @param value the shape of the contained value. This is another {@code Maybe} if a record
    *     component uses a nested {@code Optional} to distinguish null from absent
+   * @hidden
    */
   record Maybe(Shape value) implements Shape {
     @Override
@@ -69,6 +72,7 @@ public sealed interface Shape
    *
    * @param rawType {@code List.class} or {@code Set.class}
    * @param element the shape of the elements
+   * @hidden
    */
   record Items(Class<?> rawType, Shape element) implements Shape {}
 
@@ -77,6 +81,7 @@ public sealed interface Shape
    *
    * @param key the shape of the keys: an enum, or a scalar other than an array
    * @param value the shape of the values
+   * @hidden
    */
   record Entries(Shape key, Shape value) implements Shape {
     @Override
@@ -90,6 +95,7 @@ public sealed interface Shape
    *
    * @param rawType {@code Done.class} or {@code NotUsed.class}
    * @param instance the singleton instance of that class
+   * @hidden
    */
   record Nothing(Class<?> rawType, Object instance) implements Shape {}
 
@@ -100,6 +106,7 @@ public sealed interface Shape
    *     serialization is left to Pekko
    * @param status whether the messages are wrapped in a {@code StatusReply}
    * @param id identifies the service and the message type among the contracts of a node
+   * @hidden
    */
   record Reference(Optional<Shape> message, boolean status, String id) implements Shape {
     @Override

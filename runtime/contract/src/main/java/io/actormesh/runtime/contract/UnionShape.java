@@ -24,6 +24,7 @@ public final class UnionShape implements Shape {
    *     credit-card}
    * @param id a stable number derived from the name and unique within the interface
    * @param shape the shape of the record
+   * @hidden
    */
   public record Member(String name, int id, CompositeShape shape) {}
 

@@ -31,7 +31,11 @@ public record EntityRequest(
     ActorRef<Reply> replyTo)
     implements ControlMessage {
 
-  /** The methods of {@link Entities}. */
+  /**
+   * The methods of {@link Entities}.
+   *
+   * @hidden
+   */
   public enum Action {
     KEYS,
     EVENTS,
@@ -49,7 +53,11 @@ public record EntityRequest(
     }
   }
 
-  /** The outcome of a request. */
+  /**
+   * The outcome of a request.
+   *
+   * @hidden
+   */
   public enum Status {
     OK,
     /** The request is invalid. */
@@ -67,6 +75,7 @@ public record EntityRequest(
    *
    * @param problem the error message if the status is not {@link Status#OK}
    * @param count the number of deleted rows
+   * @hidden
    */
   public record Reply(
       Status status,

@@ -25,7 +25,11 @@ public record ExternalInstance(
     int weight,
     Map<String, String> labels) {
 
-  /** The state that the discovery source reports. */
+  /**
+   * The state that the discovery source reports.
+   *
+   * @hidden
+   */
   public enum State {
     READY,
     /** A health check of the instance reports a warning. */

@@ -61,10 +61,15 @@ public record ExternalSettings(
    * The configured parts of a lookup.
    *
    * @param name the name to look up, or empty for the name of the service
+   * @hidden
    */
   public record Query(Optional<String> name, Optional<String> portName, String protocol) {}
 
-  /** An element of the static list of instances. */
+  /**
+   * An element of the static list of instances.
+   *
+   * @hidden
+   */
   public record Endpoint(
       HostPort address, String zone, String version, int weight, Map<String, String> labels) {}
 

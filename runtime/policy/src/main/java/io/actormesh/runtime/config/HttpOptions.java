@@ -29,7 +29,11 @@ public record HttpOptions(
       TextRule.of(
           "a query parameter name, optionally ending in *", "[^*\\p{Cntrl}]{1,128}\\*?|\\*");
 
-  /** The values of {@code ingress.unknown-outcome-status}. */
+  /**
+   * The values of {@code ingress.unknown-outcome-status}.
+   *
+   * @hidden
+   */
   public enum UnknownOutcomeScope {
     /** Status 520 is used for keyed and singleton services. */
     STATEFUL,

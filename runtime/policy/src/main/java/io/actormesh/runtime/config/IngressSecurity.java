@@ -53,6 +53,7 @@ public record IngressSecurity(
    * @param apiKeys the API key settings
    * @param jwt the JWT settings, or empty if JWTs are not accepted
    * @param browser where a browser may send a token or an API key when it opens a stream
+   * @hidden
    */
   public record Auth(boolean required, ApiKeys apiKeys, Optional<Jwt> jwt, BrowserTokens browser) {
 
@@ -70,6 +71,7 @@ public record IngressSecurity(
    * @param queryParameter the name of the query parameter that carries the credentials
    * @param subprotocol whether a token is accepted as the WebSocket subprotocol {@code
    *     bearer.<token>}
+   * @hidden
    */
   public record BrowserTokens(
       Optional<String> cookie, Optional<String> queryParameter, boolean subprotocol) {}
@@ -81,6 +83,7 @@ public record IngressSecurity(
    * @param keys the API keys, by caller identity
    * @param file a file with additional keys, one per line
    * @param reload how often the file is checked for changes
+   * @hidden
    */
   public record ApiKeys(
       String header, Map<String, ApiKey> keys, Optional<Path> file, Duration reload) {
@@ -100,6 +103,7 @@ public record IngressSecurity(
    *
    * @param sha256 the SHA-256 hash of the key's UTF-8 bytes, as 64 lowercase hexadecimal digits
    * @param roles the roles granted to callers that present the key
+   * @hidden
    */
   public record ApiKey(String sha256, Set<String> roles) {
 
@@ -126,6 +130,7 @@ public record IngressSecurity(
    * @param authorities a PEM file with the CA certificates to trust when fetching {@code keys}, or
    *     empty to use the JVM's trust store
    * @param allowMissingAudience whether a token without an {@code aud} claim is accepted
+   * @hidden
    */
   public record Jwt(
       URI keys,
@@ -153,6 +158,7 @@ public record IngressSecurity(
    *
    * @param allowed whether a call that matches no rule is allowed
    * @param rules the rules in evaluation order; the first match applies
+   * @hidden
    */
   public record Access(boolean allowed, List<Rule> rules) {
 
@@ -169,6 +175,7 @@ public record IngressSecurity(
    * @param callers the callers that the rule matches, such as {@code role:admin}
    * @param routes the routes that the rule matches, such as {@code GET /orders/*} or {@code
    *     orders/*}
+   * @hidden
    */
   public record Rule(String path, boolean allow, List<String> callers, List<String> routes) {
 
@@ -187,6 +194,7 @@ public record IngressSecurity(
    * @param exposedHeaders the response headers that scripts may read
    * @param credentials whether browsers may send credentials, such as cookies
    * @param maxAge how long browsers may cache a preflight response
+   * @hidden
    */
   public record Cors(
       List<String> origins,
@@ -213,6 +221,7 @@ public record IngressSecurity(
    * @param response the maximum size of a response body, in bytes
    * @param controlFrames the maximum burst of control frames on an HTTP/2 connection
    * @param newConnections the maximum number of new connections per client address
+   * @hidden
    */
   public record Limits(
       int headerBytes, int headers, int uri, int response, int controlFrames, int newConnections) {}

@@ -47,6 +47,8 @@ public record NodeSettings(
 
   /**
    * The configuration profile, which selects the defaults and how strictly settings are validated.
+   *
+   * @hidden
    */
   public enum Profile {
     /** The development profile. It needs no configuration and runs a single node on loopback. */
@@ -152,6 +154,7 @@ public record NodeSettings(
    * @param services the application's services that this node hosts
    * @param hosted the weight and labels of this node's instances, by service name
    * @param faults whether fault injection is enabled for this node's calls
+   * @hidden
    */
   public record Node(
       Optional<String> name,
@@ -181,6 +184,7 @@ public record NodeSettings(
    * @param weight the instances' relative share of the traffic; if empty, the weight set in code
    *     applies, which defaults to 1
    * @param labels the instances' labels, which override the node's labels
+   * @hidden
    */
   public record Hosted(OptionalInt weight, Map<String, String> labels) {
 
@@ -196,6 +200,7 @@ public record NodeSettings(
    *
    * @param all whether the node hosts all services
    * @param names the hosted services if {@code all} is false; empty for an ingress-only node
+   * @hidden
    */
   public record Services(boolean all, Set<String> names) {
 
@@ -216,6 +221,7 @@ public record NodeSettings(
    * @param port the port that other nodes connect to, or 0 for an ephemeral port
    * @param bindPort the local port to bind
    * @param heartbeatPause how long a member may miss heartbeats before it is marked unreachable
+   * @hidden
    */
   public record Cluster(
       String name,
@@ -271,6 +277,7 @@ public record NodeSettings(
    *     peer are no longer admitted
    * @param maxReassembly the maximum bytes per connection for reassembling chunked payloads
    * @param stream the limits for streams
+   * @hidden
    */
   public record Link(
       int port,
@@ -296,6 +303,7 @@ public record NodeSettings(
    * @param subscribeTimeout how long a stream may wait for a subscriber before it is canceled
    * @param maxOpen the maximum number of concurrent streams per connection and direction, or 0 for
    *     {@code auto}
+   * @hidden
    */
   public record LinkStream(
       int windowElements, int windowBytes, Duration subscribeTimeout, int maxOpen) {}
@@ -330,6 +338,7 @@ public record NodeSettings(
    * @param proxy the routes to external services
    * @param certificates the further certificates, which clients select by SNI
    * @param redirectPort the cleartext port that redirects to HTTPS, if any
+   * @hidden
    */
   public record Ingress(
       OptionalInt port,
@@ -384,6 +393,7 @@ public record NodeSettings(
    * @param maxFileSize the size at which the file is rotated, in bytes
    * @param maxFiles the maximum number of files to keep, including the current one
    * @param queue the maximum number of queued lines; further lines are dropped and counted
+   * @hidden
    */
   public record AccessLog(
       boolean enabled,
@@ -404,6 +414,7 @@ public record NodeSettings(
    * @param key a PEM file with the certificate's private key
    * @param reloadInterval how often the files are checked for changes
    * @param warnBefore how long before the certificate expires a warning is logged
+   * @hidden
    */
   public record IngressTls(
       Path certificate, Path key, Duration reloadInterval, Duration warnBefore) {}
@@ -419,6 +430,7 @@ public record NodeSettings(
    * @param writeTimeout how long a client may stop reading pending data before its stream is
    *     closed, or zero for {@code auto}
    * @param pingInterval how long a WebSocket may be idle before a ping is sent
+   * @hidden
    */
   public record IngressStream(
       int maxOpen,
@@ -435,6 +447,7 @@ public record NodeSettings(
    * @param title the title of the API; if empty, the cluster name is used
    * @param server the base URL of the API, as an absolute path or a URL
    * @param docs whether {@code /docs} is served; if empty, it is served only in {@link Profile#DEV}
+   * @hidden
    */
   public record IngressApi(
       boolean enabled, Optional<String> title, String server, Optional<Boolean> docs) {}
@@ -450,6 +463,7 @@ public record NodeSettings(
    * @param tapBodies whether taps may show the request and reply bodies of live calls
    * @param tls whether the port uses TLS
    * @param certificate the admin port's certificate, which defaults to that of the ingress
+   * @hidden
    */
   public record Admin(
       int port,
@@ -467,6 +481,7 @@ public record NodeSettings(
    * @param directory the directory in which the node stores the policies, or empty if it does not
    *     store them
    * @param warnAfter how long a joining node waits for the policies before it logs a warning
+   * @hidden
    */
   public record PolicyStorage(Optional<Path> directory, Duration warnAfter) {}
 
@@ -479,6 +494,7 @@ public record NodeSettings(
    * @param streamTimeout how long open streams may continue; capped at {@code timeout}
    * @param gracePeriod the time that the platform allows between SIGTERM and SIGKILL; 30 seconds by
    *     default
+   * @hidden
    */
   public record Drain(
       Duration quietPeriod, Duration timeout, Duration streamTimeout, Duration gracePeriod) {
@@ -494,6 +510,7 @@ public record NodeSettings(
    *
    * @param maxEdges the maximum number of combinations of caller, operation and endpoint that are
    *     tracked separately
+   * @hidden
    */
   public record Telemetry(int maxEdges) {}
 
@@ -512,6 +529,7 @@ public record NodeSettings(
    * @param exportTimeout the timeout of an export request
    * @param honorClientSampling whether the sampled flag in a client's {@code traceparent} header
    *     determines if the trace is recorded
+   * @hidden
    */
   public record Tracing(
       boolean enabled,
@@ -543,6 +561,7 @@ public record NodeSettings(
    * @param reloadInterval how often the files are checked for changes
    * @param warnBefore how long before the certificate expires a warning is logged
    * @param identities the permissions of each node certificate
+   * @hidden
    */
   public record Tls(
       boolean enabled,

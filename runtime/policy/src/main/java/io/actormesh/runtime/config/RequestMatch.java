@@ -21,7 +21,11 @@ import org.jetbrains.annotations.ApiStatus;
 public record RequestMatch(
     Kind kind, String path, String method, Map<String, String> headers, Map<String, String> query) {
 
-  /** The meaning of {@link #path}. */
+  /**
+   * The meaning of {@link #path}.
+   *
+   * @hidden
+   */
   public enum Kind {
     PREFIX("prefix"),
     EXACT("path"),
