@@ -24,7 +24,7 @@ public final class ThreadStates {
   }
 
   /** Returns the total CPU time of a thread, or -1 if the JVM does not measure it. */
-  static long cpuNanos(Thread thread) {
+  public static long cpuNanos(Thread thread) {
     return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread.getId()) : -1;
   }
 }

@@ -14,17 +14,11 @@ public final class RunningHandler {
   /** The minimum time after which a handler is stuck, because a timeout can be very short. */
   private static final long MIN_STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The most that one sample adds to the stall time. A longer interval may be a GC pause. */
-  private static final long MAX_STALL_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  /** The discount on a runnable thread, which may be loading classes or waiting for a core. */
-  private static final int COMPUTING_DIVISOR = 8;
-
   private final HandlerSlot slot;
   private final HandlerSlot.Invocation invocation;
+  private final StallTime stalled = new StallTime();
   private volatile long runningNanos;
   private long intervalNanos;
-  private long stalledNanos;
 
   RunningHandler(HandlerSlot slot, HandlerSlot.Invocation invocation) {
     this.slot = slot;
@@ -41,9 +35,12 @@ public final class RunningHandler {
    * it only from {@link Handler#onStillRunning}.
    */
   public synchronized long sampleStalledNanos() {
-    long step = Math.min(intervalNanos, MAX_STALL_STEP_NANOS);
-    stalledNanos += ThreadStates.isBlocked(slot.thread) ? step : step / COMPUTING_DIVISOR;
-    return stalledNanos;
+    Thread thread = slot.thread;
+    return stalled.add(
+        intervalNanos,
+        thread.getState(),
+        ThreadStates.isBlocked(thread),
+        ThreadStates.cpuNanos(thread));
   }
 
   /** Returns whether the handler has still not returned. */
