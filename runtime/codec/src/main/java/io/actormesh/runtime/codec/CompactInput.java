@@ -34,6 +34,14 @@ final class CompactInput {
 
   /** Decodes a {@linkplain CompactCodec#isPositional positional} payload without changing it. */
   static <T> T decode(ByteBuf payload, Function<CompactInput, T> reader) {
+    try {
+      return decodeOnThisThread(payload, reader);
+    } catch (StackOverflowError deepValue) {
+      return LargeStack.call(() -> decodeOnThisThread(payload, reader));
+    }
+  }
+
+  private static <T> T decodeOnThisThread(ByteBuf payload, Function<CompactInput, T> reader) {
     CompactInput shared = THREAD_LOCAL.get();
     // The constructor of a record may call the codec reentrantly.
     CompactInput in = shared.inUse ? new CompactInput() : shared;

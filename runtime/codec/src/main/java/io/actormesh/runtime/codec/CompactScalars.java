@@ -96,7 +96,7 @@ final class CompactScalars {
       out.writeByte(0);
       out.writeSigned(value.longValue());
     } else {
-      out.writeBytes(value.toByteArray());
+      out.writeBytes(ScalarText.checkWritable(value).toByteArray());
     }
   }
 
@@ -115,7 +115,7 @@ final class CompactScalars {
   }
 
   private static void writeDecimal(CompactOutput out, BigDecimal value) {
-    out.writeSigned(value.scale());
+    out.writeSigned(ScalarText.checkWritable(value).scale());
     writeInteger(out, value.unscaledValue());
   }
 

@@ -15,6 +15,7 @@ public final class FieldProblem extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final int MAX_NAME_LENGTH = 64;
   private static final int MAX_REASON_LENGTH = 200;
+  private static final int MAX_PATH_LENGTH = 400;
 
   /**
    * The character types to escape: control characters, format characters such as bidirectional
@@ -133,7 +134,18 @@ public final class FieldProblem extends RuntimeException {
   public CodecException toCodecException() {
     String location =
         path.isEmpty() ? "root value" : path.startsWith(".") ? path.substring(1) : path;
-    return new CodecException(kind, location + ": " + problem);
+    return new CodecException(kind, abbreviate(location) + ": " + problem);
+  }
+
+  /** Omits the middle of a long path, which would hide the problem that follows it. */
+  private static String abbreviate(String path) {
+    if (path.codePointCount(0, path.length()) <= MAX_PATH_LENGTH) {
+      return path;
+    }
+    int kept = MAX_PATH_LENGTH / 4;
+    return path.substring(0, path.offsetByCodePoints(0, kept))
+        + "…"
+        + path.substring(path.offsetByCodePoints(path.length(), -kept));
   }
 
   /**

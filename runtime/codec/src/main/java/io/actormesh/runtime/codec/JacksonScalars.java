@@ -65,9 +65,21 @@ final class JacksonScalars {
       case "double" ->
           new Simple((out, v) -> out.writeNumber((double) v), in -> readDouble(in, format));
       case "big-integer" ->
-          new Simple((out, v) -> out.writeNumber((BigInteger) v), JacksonScalars::readBigInteger);
+          new Simple(
+              (out, v) ->
+                  out.writeNumber(
+                      format == JacksonFormat.JSON
+                          ? (BigInteger) v
+                          : ScalarText.checkWritable((BigInteger) v)),
+              JacksonScalars::readBigInteger);
       case "big-decimal" ->
-          new Simple((out, v) -> out.writeNumber((BigDecimal) v), JacksonScalars::readBigDecimal);
+          new Simple(
+              (out, v) ->
+                  out.writeNumber(
+                      format == JacksonFormat.JSON
+                          ? (BigDecimal) v
+                          : ScalarText.checkWritable((BigDecimal) v)),
+              JacksonScalars::readBigDecimal);
       default -> scalar.rawType().isArray() ? array(scalar, format) : textCodec(scalar, format);
     };
   }

@@ -82,6 +82,34 @@ final class ScalarText {
     }
   }
 
+  /** Rejects a number that the readers of the binary formats would reject. */
+  static BigInteger checkWritable(BigInteger number) {
+    if (number.bitLength() >= MAX_NUMBER_LENGTH * Byte.SIZE) {
+      throw FieldProblem.unwritable(
+          "the number exceeds the limit of " + MAX_NUMBER_LENGTH + " bytes");
+    }
+    return number;
+  }
+
+  /** Rejects a decimal that the readers of the binary formats would reject. */
+  static BigDecimal checkWritable(BigDecimal number) {
+    if (Math.abs((long) number.scale()) > MAX_SCALE) {
+      throw FieldProblem.unwritable(
+          "the scale "
+              + number.scale()
+              + " is out of range (expected: -"
+              + MAX_SCALE
+              + " to "
+              + MAX_SCALE
+              + ")");
+    }
+    // Reading the unscaled value allocates, so it is skipped for a number that is certainly short.
+    if (number.precision() > MAX_NUMBER_LENGTH) {
+      var unused = checkWritable(number.unscaledValue());
+    }
+    return number;
+  }
+
   static BigDecimal checkScale(BigDecimal number) {
     if (Math.abs((long) number.scale()) > MAX_SCALE) {
       throw FieldProblem.unreadable("expected a number with a scale of at most " + MAX_SCALE);

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -296,6 +298,7 @@ class CompactCodecTest {
     "text, ff0400, more fields than its schema",
     "text, ff03, invalid state",
     "longs, ff00020000000000000000, a length exceeds the remaining input",
+    "amount, ff00 a29c01 0002, scale of at most 10000",
     "names, ff0080, invalid run of elements"
   })
   void rejectsMalformedInput(String operation, String hex, String problem) {
@@ -328,10 +331,30 @@ class CompactCodecTest {
       assertThatThrownBy(() -> encode(codec, tooDeep)).hasMessageContaining("500");
     }
 
+    assertThatThrownBy(() -> encode(COMPACT, tooDeep)).message().hasSizeLessThan(300).contains("…");
+
     byte[] endless = new byte[100_000];
     endless[0] = CompactCodec.MARKER;
     assertThatThrownBy(() -> Wire.request(COMPACT, CONTRACT.operationOf(tooDeep), endless, null))
         .hasMessageContaining("exceeds the limit of 500 levels");
+  }
+
+  @Test
+  void readsTheDeepestValueOnASmallStack() throws Exception {
+    Chain deepest = new Chain(null);
+    for (int depth = 1; depth < CborCodec.MAX_NESTING; depth++) {
+      deepest = new Chain(deepest);
+    }
+    byte[] bytes = encode(COMPACT, deepest);
+    Operation<Command> operation = CONTRACT.operationOf(deepest);
+    // A class whose initializer overflows the stack would stay unusable.
+    var unused = copy(COMPACT, new Chain(new Chain(null)));
+    FutureTask<Command> read =
+        new FutureTask<>(() -> Wire.request(COMPACT, operation, bytes, null));
+
+    new Thread(null, read, "small-stack", 160 * 1024).start();
+
+    assertThat(encode(COMPACT, read.get(1, TimeUnit.MINUTES))).isEqualTo(bytes);
   }
 
   @Test
@@ -341,9 +364,9 @@ class CompactCodecTest {
       Amount tooLong = new Amount(new BigDecimal(BigInteger.ONE.shiftLeft(8010)));
 
       assertThat(copy(codec, largest)).isEqualTo(largest);
-      assertThatThrownBy(() -> copy(codec, tooLong)).hasMessageContaining("1000");
-      assertThatThrownBy(() -> copy(codec, new Amount(BigDecimal.valueOf(1, 10_001))))
-          .hasMessageContaining("scale of at most 10000");
+      assertThatThrownBy(() -> encode(codec, tooLong)).hasMessageContaining("limit of 1000 bytes");
+      assertThatThrownBy(() -> encode(codec, new Amount(BigDecimal.valueOf(1, 10_001))))
+          .hasMessageContaining("value: the scale 10001 is out of range");
     }
   }
 
