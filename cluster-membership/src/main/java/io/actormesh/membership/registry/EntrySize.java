@@ -12,9 +12,6 @@ final class EntrySize {
 
   private static final String FRAME = "pekko.remote.artery.advanced.maximum-frame-size";
 
-  /** The bytes reserved in each frame for addresses and the manifest. */
-  private static final long ENVELOPE_BYTES = 4096;
-
   private final EntryCodec codec;
   private final long maxBytes;
 
@@ -31,7 +28,7 @@ final class EntrySize {
   }
 
   private static void requireFits(long frameBytes, long maxBytes) {
-    if (maxBytes > frameBytes - ENVELOPE_BYTES) {
+    if (maxBytes > frameBytes - RegistrySettings.ENVELOPE_BYTES) {
       throw new MembershipException(
           "actormesh.cluster.registry.max-entry-size: "
               + maxBytes

@@ -19,6 +19,9 @@ public record RegistrySettings(
     Duration nonMemberRetention,
     long maxEntryBytes) {
 
+  /** The bytes reserved in each frame for addresses and the manifest. */
+  public static final long ENVELOPE_BYTES = 4096;
+
   public RegistrySettings {
     requirePositive("confirm-timeout", confirmTimeout);
     requirePositive("resend-interval", resendInterval);

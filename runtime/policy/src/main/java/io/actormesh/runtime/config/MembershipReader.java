@@ -84,14 +84,17 @@ final class MembershipReader {
   private static RegistrySettings registry(StrictConfig cluster, long frameBytes) {
     String entry = "registry.max-entry-size";
     long entryBytes = cluster.bytes(entry, 4 * KIB, 64 * MIB);
-    if (cluster.isValid(FRAME, entry) && entryBytes >= frameBytes) {
+    long maxEntryBytes = frameBytes - RegistrySettings.ENVELOPE_BYTES;
+    if (cluster.isValid(FRAME, entry) && entryBytes > maxEntryBytes) {
       cluster.rejectEither(
           entry,
           FRAME,
           "registry.max-entry-size ("
               + UnitFormat.formatBytes(entryBytes)
-              + ") must be smaller than max-frame-size",
-          "Set max-entry-size to less than " + UnitFormat.formatBytes(frameBytes));
+              + ") must be at least "
+              + UnitFormat.formatBytes(RegistrySettings.ENVELOPE_BYTES)
+              + " smaller than max-frame-size",
+          "Set max-entry-size to at most " + UnitFormat.formatBytes(maxEntryBytes));
     }
     return new RegistrySettings(
         cluster.duration("registry.confirm-timeout", Duration.ofMillis(100), MINUTE),

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterConfigTest {
 
@@ -162,6 +163,7 @@ class ClusterConfigTest {
         "cluster.host = \"\"                          | cluster.host",
         "cluster.max-frame-size = 1k                  | cluster.max-frame-size",
         "cluster.registry.max-entry-size = 1          | cluster.registry.max-entry-size",
+        "cluster.registry.max-entry-size = 253 KiB    | cluster.registry.max-entry-size",
         "cluster.tls.enabled = true                   | cluster.tls.key-file",
         "cluster.tls.identities = [{ ingress = on }]  | cluster.tls.identities[0].certificate",
         "node.version = 1.2.3.4.5                     | node.version",
@@ -184,6 +186,14 @@ class ClusterConfigTest {
 
     assertThat(formation.method().describe()).isEqualTo("self");
     assertThat(formation.joinTimeout()).hasSeconds(60);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"consul.address", "tracing.endpoint", "ingress.openapi.server"})
+  void invalidUrlIsReportedWithoutItsPassword(String key) {
+    assertThatThrownBy(() -> settings(key + " = \"htp://ann:s3c/ret@agent:8500\""))
+        .hasMessageContaining("htp://***@agent:8500")
+        .hasMessageNotContaining("s3c");
   }
 
   @Test
