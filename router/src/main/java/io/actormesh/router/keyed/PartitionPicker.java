@@ -128,7 +128,11 @@ public final class PartitionPicker implements Picker {
   public String rule(RoutedCall call) {
     Object key = key(call);
     if (key == null && hasField) {
-      return "the call has no value for the key field " + field;
+      return "the call has no value for the key field "
+          + field
+          + (call.entityKey() == null
+              ? ""
+              : ", which is an argument of the message and cannot be replaced by an entity key");
     }
     Optional<String> problem = validateKey(call);
     return key == null || problem.isPresent()
