@@ -298,6 +298,58 @@ class IncidentsTest {
   }
 
   @Test
+  void crashOfTheOnlyHostIsTheCauseOfAServiceWithoutInstances() {
+    try (MeshCluster mesh =
+        MeshCluster.builder()
+            .nodes(3)
+            .each(
+                (node, index) -> {
+                  if (index == 2) {
+                    node.host(PAYMENTS, () -> replying(Duration.ZERO));
+                  } else {
+                    hostCallers(node);
+                  }
+                })
+            .start()) {
+      MeshNode crashed = mesh.node(2);
+      callEvery(40, mesh.node(0).client(SHOP), call -> "any");
+
+      mesh.kill(crashed);
+
+      awaitOnlyProblem(
+          mesh.node(0),
+          "CHECK-LOST | node " + crashed.name(),
+          "Affected callers: checkout, shop",
+          "No other node hosts payments");
+    }
+  }
+
+  @Test
+  void nodesWithDifferentMembershipSettingsAreReported() {
+    try (MeshCluster mesh =
+        MeshCluster.builder()
+            .nodes(2)
+            .each(
+                (node, index) ->
+                    node.config(
+                        ConfigFactory.parseString(
+                            "actormesh.cluster.max-frame-size = " + (256 + index) + " KiB")))
+            .start()) {
+      String nodes = mesh.node(0).name() + " | " + mesh.node(1).name();
+
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(admin(mesh.node(0), "check").findValuesAsText("explanation"))
+                      .containsOnlyOnce(
+                          "The configuration differs between nodes: cluster.max-frame-size ("
+                              + nodes
+                              + ")."));
+    }
+  }
+
+  @Test
   void everyExpiringCertificateHasAFindingAndAGauge(@TempDir Path folder) throws Exception {
     OpenSsl openssl = OpenSsl.in(folder);
     openssl.authority("root");

@@ -11,14 +11,11 @@ import io.actormesh.runtime.telemetry.StuckHandlerWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Runs a mesh check by sampling the statistics of all nodes at least twice and comparing the
@@ -96,18 +93,8 @@ final class MeshCheckRun {
 
   private Result result(MeshSnapshot snapshot, Listing listing) {
     List<MeshFinding> findings =
-        MeshCheck.of(snapshot.withConsumers(listing).withLost(lostNodes()));
+        MeshCheck.of(snapshot.withConsumers(listing).withLost(history.lostNodes()));
     return new Result(snapshot.nodes().size(), snapshot.services().size(), findings);
-  }
-
-  private Map<String, Instant> lostNodes() {
-    return history.timeline().stream()
-        .filter(event -> event.state().equals("lost"))
-        .collect(
-            Collectors.toMap(
-                NodeEvent::node,
-                event -> Instant.parse(event.at()).truncatedTo(ChronoUnit.SECONDS),
-                (earlier, later) -> later));
   }
 
   private CompletionStage<MeshSnapshot> scheduleRound(MeshStats before, int round) {
@@ -124,7 +111,9 @@ final class MeshCheckRun {
   private CompletionStage<MeshSnapshot> evaluate(
       MeshStats before, MeshStats after, Instant requestedAt, int round) {
     boolean connecting = round < MAX_IDLE_ROUNDS && mesh.probeLinks();
-    MeshSnapshot snapshot = MeshSnapshots.of(mesh, before, after, requestedAt);
+    MeshSnapshot snapshot =
+        MeshSnapshots.of(mesh, before, after, requestedAt)
+            .withDifferences(after.differences(NodeDiagnostics.MEMBERSHIP));
     boolean inconclusive =
         snapshot.services().stream()
             .filter(service -> service.calls().total() > 0 || round < MAX_IDLE_ROUNDS)

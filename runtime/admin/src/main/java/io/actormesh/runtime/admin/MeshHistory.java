@@ -1,6 +1,8 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.check.LostNode;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** Recent events and failures of the mesh. Thread-safe. */
@@ -8,6 +10,9 @@ public interface MeshHistory {
 
   /** Returns the node state changes that this node has observed, oldest first. */
   List<NodeEvent> timeline();
+
+  /** Returns the last removal of each node without a drain that this node has observed, by name. */
+  Map<String, LostNode> lostNodes();
 
   /**
    * Collects the most recent failed calls from all nodes. The stage completes normally even if a

@@ -8,7 +8,8 @@ public enum FindingCode {
   NO_ENDPOINT("CHECK-NO-ENDPOINT", "A service has no available instance, or is in panic mode."),
   CONTRACTS("CHECK-CONTRACTS", "Nodes host a service with different contracts."),
   POLICIES("CHECK-POLICIES", "A policy is not applied on all nodes."),
-  CONFIGURATION("CHECK-CONFIGURATION", "The hosts of a service have different settings for it."),
+  CONFIGURATION(
+      "CHECK-CONFIGURATION", "Nodes have different settings for a service or for membership."),
   DATABASE("CHECK-DATABASE", "The database of durable entities is unavailable."),
   HEAP("CHECK-HEAP", "A node's heap stays nearly full after garbage collections."),
   LOST("CHECK-LOST", "A node was removed without a drain in the last 5 minutes."),

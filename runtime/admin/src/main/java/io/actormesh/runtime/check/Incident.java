@@ -120,7 +120,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
 
   /** Returns whether a symptom explains the failures. */
   boolean isCausedBy(Symptom symptom) {
-    boolean own = symptom.service().equals(service.name());
+    boolean own = symptom.services().contains(service.name());
     boolean onHost = service.schemas().containsKey(symptom.node());
     return switch (symptom.code()) {
       case DATABASE ->
@@ -131,7 +131,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
           symptom.finding().severity() == Severity.ERROR
               && onHost
               && NODE_FAILURES.contains(code());
-      case LOST -> LOST_NODE.contains(code());
+      case LOST -> own || LOST_NODE.contains(code());
       case HEAP -> onHost && (NODE_FAILURES.contains(code()) || DELAYS.contains(code()));
       case CONFIGURATION ->
           own
@@ -149,7 +149,8 @@ record Incident(ServiceSnapshot service, List<String> callers) {
   /** Returns whether a symptom is a consequence of the failures. */
   boolean explains(Symptom symptom) {
     boolean affected =
-        symptom.service().equals(service.name()) || callers.contains(symptom.service());
+        symptom.services().contains(service.name())
+            || callers.stream().anyMatch(symptom.services()::contains);
     return switch (symptom.code()) {
       case SLOW, CAPACITY -> affected;
       case NO_ENDPOINT -> affected && symptom.finding().explanation().contains("panic mode");

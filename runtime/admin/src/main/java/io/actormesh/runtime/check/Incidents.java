@@ -85,7 +85,8 @@ final class Incidents {
             .filter(
                 symptom ->
                     incidents.stream()
-                        .anyMatch(incident -> incident.service().name().equals(symptom.service())))
+                        .anyMatch(
+                            incident -> symptom.services().contains(incident.service().name())))
             .map(symptom -> " " + symptom.finding().explanation())
             .filter(text -> !finding.explanation().contains(text))
             .distinct()

@@ -18,7 +18,6 @@ public final class MeshCheck {
       List.of(
           DatabaseOutage::of,
           UnreachableNodes::of,
-          LostNodes::of,
           UnservedServices::of,
           ContractSkew::of,
           OutdatedPolicies::of,
@@ -38,6 +37,7 @@ public final class MeshCheck {
     List<Symptom> symptoms =
         Stream.of(
                 CHECKS.stream().flatMap(check -> check.apply(snapshot)).map(Symptom::of),
+                LostNodes.of(snapshot),
                 SlowNodes.of(snapshot),
                 NodeWarnings.of(snapshot))
             .flatMap(Function.identity())

@@ -15,7 +15,8 @@ import java.util.Map;
  * @param services all services that a member hosts, or whose calls have failed
  * @param ingresses the ingress request counts of the nodes that responded
  * @param consumers the registered event consumers
- * @param lost the time at which each node was last removed without a drain
+ * @param lost the last removal of each node without a drain, by name
+ * @param differences the membership settings that differ between the nodes
  */
 public record MeshSnapshot(
     String observer,
@@ -24,7 +25,8 @@ public record MeshSnapshot(
     List<ServiceSnapshot> services,
     List<IngressCounts> ingresses,
     Listing consumers,
-    Map<String, Instant> lost) {
+    Map<String, LostNode> lost,
+    List<SettingDifference> differences) {
 
   /** A rolling update counts as stalled if no node has changed its state for this long. */
   private static final Duration STALLED_UPDATE = Duration.ofMinutes(30);
@@ -43,17 +45,24 @@ public record MeshSnapshot(
       List<NodeSnapshot> nodes,
       List<ServiceSnapshot> services,
       List<IngressCounts> ingresses) {
-    this(observer, now, nodes, services, ingresses, Listing.EMPTY, Map.of());
+    this(observer, now, nodes, services, ingresses, Listing.EMPTY, Map.of(), List.of());
   }
 
   /** Returns a copy with the given consumers. */
   public MeshSnapshot withConsumers(Listing registered) {
-    return new MeshSnapshot(observer, now, nodes, services, ingresses, registered, lost);
+    return new MeshSnapshot(
+        observer, now, nodes, services, ingresses, registered, lost, differences);
   }
 
   /** Returns a copy with the given lost nodes. */
-  public MeshSnapshot withLost(Map<String, Instant> lostNodes) {
-    return new MeshSnapshot(observer, now, nodes, services, ingresses, consumers, lostNodes);
+  public MeshSnapshot withLost(Map<String, LostNode> lostNodes) {
+    return new MeshSnapshot(
+        observer, now, nodes, services, ingresses, consumers, lostNodes, differences);
+  }
+
+  /** Returns a copy with the given differences in the membership settings. */
+  public MeshSnapshot withDifferences(List<SettingDifference> settings) {
+    return new MeshSnapshot(observer, now, nodes, services, ingresses, consumers, lost, settings);
   }
 
   /** Returns whether a node has changed its state so recently that an update may be in progress. */

@@ -1,15 +1,19 @@
 package io.actormesh.runtime.check;
 
+import java.util.Set;
+
 /**
  * A finding before it is attributed to an incident.
  *
- * @param service the service that the finding concerns, or an empty string
+ * @param services the services that the finding concerns
  * @param node the node that the finding concerns, or an empty string
  */
-record Symptom(MeshFinding finding, String service, String node) {
+record Symptom(MeshFinding finding, Set<String> services, String node) {
 
   static Symptom of(MeshFinding finding) {
-    return new Symptom(finding, subject(finding, "service "), subject(finding, "node "));
+    String service = subject(finding, "service ");
+    return new Symptom(
+        finding, service.isEmpty() ? Set.of() : Set.of(service), subject(finding, "node "));
   }
 
   private static String subject(MeshFinding finding, String kind) {
@@ -17,7 +21,7 @@ record Symptom(MeshFinding finding, String service, String node) {
   }
 
   Symptom in(String concernedService) {
-    return new Symptom(finding, concernedService, node);
+    return new Symptom(finding, Set.of(concernedService), node);
   }
 
   FindingCode code() {

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.check.LostNode;
 import io.actormesh.runtime.client.diagnostics.FailedCall;
 import io.actormesh.runtime.failure.Attempt;
 import io.actormesh.runtime.failure.Decision;
@@ -8,6 +9,7 @@ import io.actormesh.runtime.failure.FailureDetail;
 import io.actormesh.runtime.failure.Started;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -39,5 +41,10 @@ final class FakeHistory implements MeshHistory {
     return CompletableFuture.completedFuture(
         new RecentFailuresPage(
             List.of(FailureReport.of("n1", call, 3_000_000_000L)), List.of("n3")));
+  }
+
+  @Override
+  public Map<String, LostNode> lostNodes() {
+    return Map.of();
   }
 }

@@ -340,14 +340,7 @@ class MeshCheckTest {
   void lostNodeIsWarningUntilItRestartsOrFiveMinutesPass() {
     MeshSnapshot snapshot =
         new MeshSnapshot("a", NOW, List.of(A), List.of(), List.of())
-            .withLost(
-                Map.of(
-                    "a",
-                    NOW.minusSeconds(20),
-                    "b",
-                    NOW.minusSeconds(299),
-                    "c",
-                    NOW.minusSeconds(301)));
+            .withLost(Map.of("a", lost(20), "b", lost(299), "c", lost(301)));
 
     assertThat(MeshCheck.of(snapshot))
         .extracting(each -> each.about() + " " + each.severity())
@@ -381,7 +374,7 @@ class MeshCheckTest {
     MeshSnapshot snapshot =
         new MeshSnapshot("a", NOW, List.of(A), List.of(failing("stock", "MESH-MOVING")), List.of());
 
-    assertThat(MeshCheck.of(snapshot.withLost(Map.of("b", NOW))))
+    assertThat(MeshCheck.of(snapshot.withLost(Map.of("b", lost(0)))))
         .extracting(MeshFinding::code)
         .containsExactly(FindingCode.LOST);
   }
@@ -475,5 +468,9 @@ class MeshCheckTest {
   private static ServiceSnapshot withRejections(long calls) {
     return service(
         "greeter", 2, 2, false, Map.of(), 1000, Map.of("MESH-OVERLOADED", calls), Map.of());
+  }
+
+  private static LostNode lost(int secondsAgo) {
+    return new LostNode(NOW.minusSeconds(secondsAgo), Set.of());
   }
 }

@@ -81,7 +81,7 @@ final class AdminStart implements AdminPort {
             node.metrics(),
             node.controller()::state,
             () -> hooks.databaseProblem.get(),
-            this::hostedPolicies,
+            () -> ConfiguredSettings.of(node.settings().cluster(), hostedPolicies()),
             NodeSystem.clock());
 
     StatsCollector peers =

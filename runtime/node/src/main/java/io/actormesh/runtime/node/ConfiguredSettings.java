@@ -1,6 +1,8 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.admin.NodeDiagnostics;
 import io.actormesh.runtime.check.ConfiguredValue;
+import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.policy.EffectivePolicy;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the policy settings on which the hosts of a service should agree. */
+/** Extracts the settings on which all nodes, or the hosts of a service, should agree. */
 final class ConfiguredSettings {
 
   /** The settings that depend on the size of a machine. */
@@ -25,9 +27,11 @@ final class ConfiguredSettings {
 
   private ConfiguredSettings() {}
 
-  /** Returns the configured settings by service. Omits services that exceed the limits. */
-  static Map<String, Map<String, ConfiguredValue>> of(Stream<EffectivePolicy> policies) {
+  /** Returns {@link NodeDiagnostics#settings}. Omits services that exceed the limits. */
+  static Map<String, Map<String, ConfiguredValue>> of(
+      NodeSettings.Cluster cluster, Stream<EffectivePolicy> policies) {
     Map<String, Map<String, ConfiguredValue>> byService = new HashMap<>();
+    byService.put(NodeDiagnostics.MEMBERSHIP, membership(cluster));
     int settingsLeft = MAX_SETTINGS;
     int textLeft = MAX_TEXT;
     for (EffectivePolicy policy : policies.toList()) {
@@ -46,6 +50,19 @@ final class ConfiguredSettings {
       byService.put(policy.service(), values);
     }
     return byService;
+  }
+
+  /** Omits the settings in which a difference already prevents a node from joining. */
+  private static Map<String, ConfiguredValue> membership(NodeSettings.Cluster cluster) {
+    Map<String, ConfiguredValue> values = new HashMap<>();
+    Map.<String, Object>of(
+            "cluster.profile", cluster.profile(),
+            "cluster.failure-detector.acceptable-pause", cluster.heartbeatPause(),
+            "cluster.split-brain.stable-after", cluster.splitBrain().stableAfter(),
+            "cluster.split-brain.quorum-size", cluster.splitBrain().quorumSize(),
+            "cluster.max-frame-size", cluster.maxFrameBytes())
+        .forEach((key, value) -> values.put(key, ConfiguredValue.of(text(value), MAX_VALUE)));
+    return values;
   }
 
   private static Map<String, String> configured(EffectivePolicy policy) {

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.node;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
@@ -7,13 +9,17 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.admin.NodeEvent;
+import io.actormesh.runtime.check.LostNode;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A bounded history of node events: joins, departures and state changes. Thread-safe. */
 final class MeshTimeline {
@@ -24,6 +30,12 @@ final class MeshTimeline {
   private final Deque<NodeEvent> events = new ArrayDeque<>();
   private final Map<NodeId, NodeEvent> latest = new HashMap<>();
 
+  /** The services of each member, which are kept because its registry entry disappears first. */
+  private final Map<NodeId, Set<String>> services = new HashMap<>();
+
+  /** The lost nodes by name, oldest first. */
+  private final Map<String, LostNode> lost = new LinkedHashMap<>();
+
   /** Records an event for each node whose state has changed since the previous update. */
   synchronized void update(MembershipView members, RegistrySnapshot registry, Instant now) {
     for (Member member : members.members()) {
@@ -32,15 +44,35 @@ final class MeshTimeline {
           entry
               .map(nodeEntry -> nodeEntry.node().name())
               .orElseGet(() -> lastKnownName(member.id()));
+      entry.ifPresent(nodeEntry -> services.put(member.id(), nodeEntry.services().keySet()));
       recordEvent(member.id(), name, state(member, entry), now);
     }
     for (NodeId id : List.copyOf(latest.keySet())) {
       NodeEvent previous = latest.get(id);
       if (previous != null && members.member(id).isEmpty()) {
-        recordEvent(id, previous.node(), previous.state().equals(LEAVING) ? "left" : "lost", now);
+        boolean drained = previous.state().equals(LEAVING);
+        recordEvent(id, previous.node(), drained ? "left" : "lost", now);
         latest.remove(id);
+        Set<String> hosted = requireNonNullElse(services.remove(id), Set.of());
+        if (!drained) {
+          recordLoss(
+              previous.node(),
+              new LostNode(now.truncatedTo(ChronoUnit.SECONDS), Set.copyOf(hosted)));
+        }
       }
     }
+  }
+
+  private void recordLoss(String name, LostNode node) {
+    lost.remove(name);
+    lost.put(name, node);
+    if (lost.size() > MAX_EVENTS) {
+      lost.remove(lost.keySet().iterator().next());
+    }
+  }
+
+  synchronized Map<String, LostNode> lostNodes() {
+    return Map.copyOf(lost);
   }
 
   synchronized List<NodeEvent> events() {

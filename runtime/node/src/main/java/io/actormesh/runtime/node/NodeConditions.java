@@ -2,15 +2,14 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.runtime.admin.NodeCondition;
 import io.actormesh.runtime.admin.NodeDiagnostics;
+import io.actormesh.runtime.check.ConfiguredValue;
 import io.actormesh.runtime.controller.PolicyState;
-import io.actormesh.runtime.policy.EffectivePolicy;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Collects the data that this node contributes to the mesh-wide diagnostic checks, such as
@@ -22,16 +21,16 @@ final class NodeConditions {
   private final Supplier<PolicyState> policies;
   private final InstantSource clock;
   private final Supplier<Optional<String>> databaseProblem;
-  private final Supplier<Stream<EffectivePolicy>> hostedPolicies;
+  private final Supplier<Map<String, Map<String, ConfiguredValue>>> settings;
 
   NodeConditions(
       CallMetrics metrics,
       Supplier<PolicyState> policies,
       Supplier<Optional<String>> databaseProblem,
-      Supplier<Stream<EffectivePolicy>> hostedPolicies,
+      Supplier<Map<String, Map<String, ConfiguredValue>>> settings,
       InstantSource clock) {
     this.databaseProblem = databaseProblem;
-    this.hostedPolicies = hostedPolicies;
+    this.settings = settings;
 
     this.metrics = metrics;
 
@@ -50,9 +49,7 @@ final class NodeConditions {
     state.policies().forEach((name, policy) -> revisions.put(name, policy.current().revision()));
     NodeDiagnostics diagnostics =
         new NodeDiagnostics(
-            metrics.failedCalls().counts(),
-            databaseProblem.get().orElse(""),
-            ConfiguredSettings.of(hostedPolicies.get()));
+            metrics.failedCalls().counts(), databaseProblem.get().orElse(""), settings.get());
     return new NodeCondition(
         clock.millis(),
         certificates,

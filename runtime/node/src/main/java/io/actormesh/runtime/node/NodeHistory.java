@@ -4,7 +4,9 @@ import io.actormesh.runtime.admin.FailureReports;
 import io.actormesh.runtime.admin.MeshHistory;
 import io.actormesh.runtime.admin.NodeEvent;
 import io.actormesh.runtime.admin.RecentFailuresPage;
+import io.actormesh.runtime.check.LostNode;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** The recent membership events and failed calls, as served by the admin API. */
@@ -32,5 +34,10 @@ record NodeHistory(MeshTimeline events, FailureReports reports) implements MeshH
   @Override
   public CompletionStage<RecentFailuresPage> failures() {
     return reports.collect();
+  }
+
+  @Override
+  public Map<String, LostNode> lostNodes() {
+    return events.lostNodes();
   }
 }

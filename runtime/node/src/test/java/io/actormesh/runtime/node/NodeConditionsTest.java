@@ -16,7 +16,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the data that a node contributes to the mesh-wide diagnostic checks. */
@@ -67,7 +66,7 @@ class NodeConditionsTest {
     PolicyState state =
         new PolicyState(Map.of("greeter", policy), Map.of("greeter", List.of("no")));
     return new NodeConditions(
-            metrics, () -> state, Optional::empty, Stream::empty, InstantSource.fixed(NOW))
+            metrics, () -> state, Optional::empty, Map::of, InstantSource.fixed(NOW))
         .snapshot();
   }
 }
