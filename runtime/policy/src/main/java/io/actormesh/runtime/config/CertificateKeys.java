@@ -40,13 +40,18 @@ final class CertificateKeys {
     Optional<String> certificate = section.optionalString("certificate-file", TextRule.PATH);
     Optional<String> key = section.optionalString("key-file", TextRule.PATH);
     checkPair(section, certificate, key);
-    return new ClientFiles(
-        new CredentialFiles(
-            certificate.filter(any -> key.isPresent()).map(Path::of),
-            key.filter(any -> certificate.isPresent()).map(Path::of),
-            section.optionalString("authority-file", TextRule.PATH).map(Path::of),
-            false),
-        reloadInterval(section));
+    Optional<String> authority = section.optionalString("authority-file", TextRule.PATH);
+    return new ClientFiles(credentials(certificate, key, authority), reloadInterval(section));
+  }
+
+  /** Returns the files of a client, with a certificate only if its key is also configured. */
+  static CredentialFiles credentials(
+      Optional<String> certificate, Optional<String> key, Optional<String> authority) {
+    return new CredentialFiles(
+        certificate.filter(any -> key.isPresent()).map(Path::of),
+        key.filter(any -> certificate.isPresent()).map(Path::of),
+        authority.map(Path::of),
+        false);
   }
 
   /** Reads {@code cluster.tls.identities}, which maps node certificates to permissions. */

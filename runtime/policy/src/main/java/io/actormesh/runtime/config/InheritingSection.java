@@ -1,8 +1,6 @@
 package io.actormesh.runtime.config;
 
 import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.membership.tls.CredentialFiles;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,14 +41,11 @@ record InheritingSection(StrictConfig own, StrictConfig defaults) {
 
   /** Reads the optional client certificate and the trusted CAs. */
   ClientFiles clientFiles(Duration minReloadInterval) {
-    Optional<Path> certificate = optionalString("certificate-file", TextRule.PATH).map(Path::of);
-    Optional<Path> key = optionalString("key-file", TextRule.PATH).map(Path::of);
     return new ClientFiles(
-        new CredentialFiles(
-            certificate.filter(any -> key.isPresent()),
-            key.filter(any -> certificate.isPresent()),
-            optionalString("authority-file", TextRule.PATH).map(Path::of),
-            false),
+        CertificateKeys.credentials(
+            optionalString("certificate-file", TextRule.PATH),
+            optionalString("key-file", TextRule.PATH),
+            optionalString("authority-file", TextRule.PATH)),
         duration("reload-interval", minReloadInterval, Duration.ofDays(1)));
   }
 }
