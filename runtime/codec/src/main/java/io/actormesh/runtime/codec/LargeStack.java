@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 
 /**
  * Repeats a recursive task that has overflowed the stack of its thread. The code of the C1 compiler
- * needs about 2 KiB for each level of a message, so a message at the nesting limit can exceed the
- * default stack of 1 MiB.
+ * needs about 2 KiB for each level of a message, so reading a message at the nesting limit can
+ * exceed the default stack of 1 MiB. Writing it needs less than 700 KiB, and so do the other
+ * codecs.
  */
 final class LargeStack {
 
