@@ -12,6 +12,7 @@ import io.actormesh.spring.request.SpringFramework;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import io.actormesh.spring.settings.SpringSettings;
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.servlet.ServletContext;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -124,6 +125,16 @@ public final class MeshAutoConfiguration {
     MicrometerBridge bridge = new MicrometerBridge(node.metrics());
     registries.ifUnique(bridge::bindTo);
     return bridge;
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.apache.catalina.connector.Connector")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static class Tomcat {
+    @Bean
+    TomcatResponses meshTomcatResponses(ObjectProvider<ServletContext> servletContext) {
+      return new TomcatResponses(servletContext);
+    }
   }
 
   @Configuration(proxyBeanMethods = false)

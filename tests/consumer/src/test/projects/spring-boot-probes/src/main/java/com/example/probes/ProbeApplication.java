@@ -3,9 +3,19 @@ package com.example.probes;
 import io.actormesh.consumers.probe.Probes;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.spring.MeshNodeCustomizer;
+import jakarta.servlet.ServletException;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.catalina.Valve;
+import org.apache.catalina.connector.Request;
+import org.apache.catalina.connector.Response;
+import org.apache.catalina.valves.ValveBase;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
@@ -42,6 +52,26 @@ public class ProbeApplication {
   @Bean
   UserDetailsService users() {
     return name -> User.withUsername(name).password("{noop}" + name).roles("USER").build();
+  }
+
+  /**
+   * Delays each response after its servlet has returned, as a busy machine can. Spring Boot's
+   * graceful shutdown no longer counts such a request as active.
+   */
+  @Bean
+  WebServerFactoryCustomizer<TomcatServletWebServerFactory> slowResponses() {
+    Valve delay =
+        new ValveBase(true) {
+          @Override
+          public void invoke(Request request, Response response)
+              throws IOException, ServletException {
+            getNext().invoke(request, response);
+            if (!request.isAsyncStarted()) {
+              LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+            }
+          }
+        };
+    return factory -> factory.addEngineValves(delay);
   }
 
   /** A bean that starts and stops like the connection factory of Redis. */
