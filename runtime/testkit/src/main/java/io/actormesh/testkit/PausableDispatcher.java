@@ -2,8 +2,8 @@ package io.actormesh.testkit;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
-import io.actormesh.runtime.host.dispatch.ServicePoolConfigurator;
 import java.util.concurrent.ThreadFactory;
+import org.apache.pekko.dispatch.DispatcherConfigurator;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -23,18 +23,25 @@ public final class PausableDispatcher extends ExecutorServiceConfigurator {
   /** The setting that identifies a node within this JVM. */
   static final String NODE = "actormesh-testkit.node";
 
+  /** The setting that holds the executor which the shared pool would have in production. */
+  static final String SERVICE_EXECUTOR = "actormesh-testkit.service-executor";
+
   private final ExecutorServiceConfigurator delegate;
   private final NodeThreads node;
 
   /** Creates the configurator. Pekko calls this constructor by reflection. */
   public PausableDispatcher(Config dispatcher, DispatcherPrerequisites prerequisites) {
     super(dispatcher, prerequisites);
+    Config config = prerequisites.settings().config();
     delegate =
         dispatcher.getString("id").equals(HostDispatchers.POOL)
-            ? new ServicePoolConfigurator(dispatcher, prerequisites)
+            ? new DispatcherConfigurator(
+                    dispatcher.withValue("executor", config.getValue(SERVICE_EXECUTOR)),
+                    prerequisites)
+                .configureExecutor()
             : new ForkJoinExecutorConfigurator(
                 dispatcher.getConfig("fork-join-executor"), prerequisites);
-    node = NodeThreads.of(prerequisites.settings().config().getString(NODE));
+    node = NodeThreads.of(config.getString(NODE));
   }
 
   @Override

@@ -1,16 +1,18 @@
 package io.actormesh.testkit;
 
+import io.actormesh.runtime.host.dispatch.GatedPool;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
  * An executor that delegates to another executor, and queues tasks while it is paused. Thread-safe.
  */
-final class PausableExecutor extends AbstractExecutorService {
+final class PausableExecutor extends AbstractExecutorService implements GatedPool {
 
   private final ExecutorService delegate;
   private final Queue<Runnable> queued = new ArrayDeque<>();
@@ -27,22 +29,36 @@ final class PausableExecutor extends AbstractExecutorService {
   }
 
   /** Submits the queued tasks in order, and stops queuing new tasks. */
-  synchronized void resume() {
-    paused = false;
-    while (!queued.isEmpty()) {
-      delegate.execute(queued.remove());
+  void resume() {
+    List<Runnable> submissions;
+    synchronized (this) {
+      paused = false;
+      submissions = List.copyOf(queued);
+      queued.clear();
     }
+    // A target can take its own lock, and call this executor while it holds that lock.
+    submissions.forEach(Runnable::run);
+  }
+
+  @Override
+  public ExecutorService delegate() {
+    return delegate;
   }
 
   @Override
   public void execute(Runnable task) {
+    execute(task, delegate);
+  }
+
+  @Override
+  public void execute(Runnable task, Executor target) {
     synchronized (this) {
       if (paused) {
-        queued.add(task);
+        queued.add(() -> target.execute(task));
         return;
       }
     }
-    delegate.execute(task);
+    target.execute(task);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The configuration of test nodes: free loopback ports and short cluster timeouts. */
@@ -71,7 +72,11 @@ final class TestNodeConfig {
 
   /** Adds the settings with which a test can pause a node and partition the network. */
   static Config withFaultInjection(Config config) {
-    return ConfigFactory.parseString(FAULT_INJECTION).withFallback(config);
+    return ConfigFactory.parseString(FAULT_INJECTION)
+        .withValue(
+            PausableDispatcher.SERVICE_EXECUTOR,
+            config.getValue(HostDispatchers.POOL + ".executor"))
+        .withFallback(config);
   }
 
   /** Returns the complete configuration for the nodes of the mesh with the given name. */
@@ -79,8 +84,9 @@ final class TestNodeConfig {
     return ConfigFactory.parseString(overrides)
         .withFallback(ConfigFactory.parseString("actormesh.cluster.name = \"" + name + "\""))
         .withFallback(ConfigFactory.parseString("actormesh.state.url = \"" + stateUrl(name) + "\""))
-        .withFallback(withFaultInjection(ConfigFactory.parseString(DEFAULTS)))
-        .withFallback(ConfigFactory.load())
+        .withFallback(
+            withFaultInjection(
+                ConfigFactory.parseString(DEFAULTS).withFallback(ConfigFactory.load())))
         .resolve();
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.host.dispatch.ServicePoolConfigurator;
 import io.netty.channel.epoll.Epoll;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,10 +48,7 @@ class InlineExecutionTest {
                 """
                 actormesh.link.loops = 1
                 actormesh.services.pool.execution = dispatcher
-                # The test kit's pausable executor keeps all handlers on the pool.
-                actormesh.dispatchers.service.executor = "%s"
-                """
-                    .formatted(ServicePoolConfigurator.class.getName()))
+                """)
             .each(
                 (node, index) -> {
                   if (index == 0) {

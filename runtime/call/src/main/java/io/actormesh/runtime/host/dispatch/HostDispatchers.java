@@ -113,9 +113,23 @@ public final class HostDispatchers implements AutoCloseable {
 
   private BorrowedExecutor newSharedExecutor(String service, ServicePolicy policy) {
     // An application that has replaced the pool's executor expects its handlers to run there.
-    return policy.throttle().auto().execution() && pool instanceof ServicePool
-        ? new AutoExecutor(newLane(service), dispatchers.prerequisites().threadFactory())
+    ExecutorService threads = pool instanceof GatedPool gate ? gate.delegate() : pool;
+    return policy.throttle().auto().execution() && threads instanceof ServicePool
+        ? gated(new AutoExecutor(newLane(service), dispatchers.prerequisites().threadFactory()))
         : newLane(service);
+  }
+
+  /** Applies the pool's gate, if it has one, to an executor that bypasses the pool. */
+  private BorrowedExecutor gated(BorrowedExecutor executor) {
+    if (!(pool instanceof GatedPool gate)) {
+      return executor;
+    }
+    return new BorrowedExecutor() {
+      @Override
+      public void execute(Runnable task) {
+        gate.execute(task, executor);
+      }
+    };
   }
 
   private PoolLane newLane(String service) {
@@ -187,7 +201,7 @@ public final class HostDispatchers implements AutoCloseable {
     BlockingPool executor =
         BlockingPool.create(service, threads, dispatchers.prerequisites().threadFactory());
     blockingPools.put(service, executor);
-    return register(BLOCKING, service, executor);
+    return register(BLOCKING, service, gated(executor));
   }
 
   /** Releases the threads of a service whose actors have stopped. */
@@ -208,7 +222,7 @@ public final class HostDispatchers implements AutoCloseable {
     LoopExecutor executor = new LoopExecutor(service, monitoredLoops, newLane(service));
     loopExecutors.put(service, executor);
     monitoredLoops.startMonitoring();
-    return register(LOOP, service, executor);
+    return register(LOOP, service, gated(executor));
   }
 
   /** Registers a new dispatcher with the configuration at the given path, and returns its ID. */
