@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.apache.pekko.Version;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that only the classes that the manual lists use Pekko's internal API. */
 @Tag("extended")
@@ -29,9 +31,11 @@ class PekkoInternalsTest {
    */
   private static final Set<String> PUBLIC_IN_JAVA = Set.of("ShardRegion", "RouteAdapter");
 
+  private static final Path PAGE = Path.of("../../docs/internals/pekko-internals.md");
+
   @Test
   void onlyListedClassesUsePekkoInternals() throws IOException {
-    String page = Files.readString(Path.of("../../docs/internals/pekko-internals.md"));
+    String page = Files.readString(PAGE);
     Map<String, Set<String>> uses = new TreeMap<>();
     for (JavaClasses classes :
         List.of(
@@ -48,7 +52,7 @@ class PekkoInternalsTest {
     uses.keySet().removeIf(name -> page.contains("| `" + name + "` |"));
 
     assertThat(uses)
-        .as("Use public Pekko API, or list the class in docs/internals/pekko-internals.md")
+        .as("Use public Pekko API, or replace a class in docs/internals/pekko-internals.md")
         .isEmpty();
   }
 
@@ -64,10 +68,19 @@ class PekkoInternalsTest {
   }
 
   @Test
-  void missingInternalsAreNamed() {
+  void listOfClassesDoesNotGrow() throws IOException {
+    assertThat(Files.readAllLines(PAGE))
+        .filteredOn(line -> line.startsWith("| `"))
+        .as("Remove one use of Pekko's internals before you add another")
+        .hasSizeLessThanOrEqualTo(27);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.7.0", "9.0.0"})
+  void missingInternalsAreNamed(String version) {
     ClassLoader withoutPekko = ClassLoader.getPlatformClassLoader();
 
-    assertThat(PekkoAssumptions.check("9.0.0", withoutPekko).orElseThrow().problem())
+    assertThat(PekkoAssumptions.check(version, withoutPekko).orElseThrow().problem())
         .contains("lacks internals", "RestartSupervisor")
         .doesNotContain("persistence");
   }

@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class PekkoAssumptions {
   private static final String DEFAULT_VERSION = "1.2.1";
-  private static final List<String> TESTED_VERSIONS = List.of(DEFAULT_VERSION, "1.7.0");
+  private static final String OTHER_TESTED_VERSION = "1.7.0";
 
   /**
    * Each line is a class name below {@code org.apache.pekko}, followed by parts of member names.
@@ -59,14 +59,19 @@ public final class PekkoAssumptions {
 
   private PekkoAssumptions() {}
 
-  /** Returns a warning for any version but the tested ones. */
+  /**
+   * Returns a warning for an untested version, and for any but the default if it lacks internals.
+   */
   public static Optional<Finding> check(String version, ClassLoader loader) {
-    if (TESTED_VERSIONS.contains(version)) {
+    if (version.equals(DEFAULT_VERSION)) {
       return Optional.empty();
     }
     boolean persistence =
         loader.getResource("org/apache/pekko/persistence/typed/PersistenceId.class") != null;
     List<String> missing = findMissing(persistence ? CORE + PERSISTENCE : CORE, loader);
+    if (missing.isEmpty() && version.equals(OTHER_TESTED_VERSION)) {
+      return Optional.empty();
+    }
     String problem =
         missing.isEmpty()
             ? "has not been tested with Actormesh"
