@@ -30,15 +30,27 @@ class MixedReleasePartitionTest {
   private static final String[] THIS_BUILD = {};
 
   @Test
-  @UsesRelease("de42a1c3")
+  @UsesRelease("10c997d0")
   void majorityOfPreviousReleaseReplacesIsolatedHostWithoutOverlap(
       JvmMesh mesh, EarlierRelease release) {
     isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
   }
 
   @Test
-  @UsesRelease("de42a1c3")
+  @UsesRelease("10c997d0")
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
+  }
+
+  @Test
+  @UsesRelease("de42a1c3")
+  void majorityOfPreview4ReplacesIsolatedHostWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
+    isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
+  }
+
+  @Test
+  @UsesRelease("de42a1c3")
+  void isolatedHostOfPreview4IsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {
     isolateHost(mesh, release.jvmOptionsFor(Beacon.class), THIS_BUILD);
   }
 

@@ -85,10 +85,18 @@ class ReleaseUpdateTest {
   private final List<JvmNode> available = new CopyOnWriteArrayList<>();
 
   @Test
-  @UsesRelease("de42a1c3")
+  @UsesRelease("10c997d0")
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void upgradeFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
+  }
+
+  @Test
+  @UsesRelease("de42a1c3")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void upgradeFromPreview4AndRollbackLoseNoCallsOrPolicies(JvmMesh mesh, EarlierRelease release)
+      throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_LAST_NODE);
   }
 
@@ -102,7 +110,7 @@ class ReleaseUpdateTest {
 
   @Tag("soak")
   @Test
-  @UsesRelease("de42a1c3")
+  @UsesRelease("10c997d0")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void upgradeOfFourNodesFromPreviousReleaseAndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
@@ -114,6 +122,15 @@ class ReleaseUpdateTest {
   @UsesRelease("d3ca69f")
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void upgradeOfFourNodesFromFirstReleaseAndRollbackLoseNoCallsOrPolicies(
+      JvmMesh mesh, EarlierRelease release) throws Exception {
+    check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
+  }
+
+  @Tag("soak")
+  @Test
+  @UsesRelease("de42a1c3")
+  @Timeout(value = 25, unit = TimeUnit.MINUTES)
+  void upgradeOfFourNodesFromPreview4AndRollbackLoseNoCallsOrPolicies(
       JvmMesh mesh, EarlierRelease release) throws Exception {
     check(mesh, release, Scenario.UPGRADE_AND_ROLL_BACK_FOUR_NODES);
   }

@@ -44,6 +44,11 @@ public final class EarlierRelease {
     return commit;
   }
 
+  /** Returns the root of this release's source tree, which tests must not change. */
+  public Path sources() {
+    return folder.resolve("source");
+  }
+
   boolean isBuilt() {
     return Files.isDirectory(folder.resolve("lib"));
   }

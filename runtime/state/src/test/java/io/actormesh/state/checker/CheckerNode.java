@@ -33,7 +33,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * The application under test. Each release after the first adds two consumers and a version of the
- * view. This class is also compiled against the commits ad6db57e and de42a1c3, so it must use only
+ * view. This class is also compiled against the releases since commit ad6db57e, so it must use only
  * the API of ad6db57e.
  */
 public final class CheckerNode {

@@ -28,10 +28,18 @@ class PreviousReleaseTest {
   private static final int REPEATED_WRITES = 25;
 
   @Test
-  @UsesRelease("de42a1c3")
+  @UsesRelease("10c997d0")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void updateAndRollbackLoseNoRequestOrEvent(EarlierRelease release, @TempDir Path directory)
       throws Exception {
+    update(release, directory, 2, true);
+  }
+
+  @Test
+  @UsesRelease("de42a1c3")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void updateFromPreview4AndRollbackLoseNoRequestOrEvent(
+      EarlierRelease release, @TempDir Path directory) throws Exception {
     update(release, directory, 2, true);
   }
 
