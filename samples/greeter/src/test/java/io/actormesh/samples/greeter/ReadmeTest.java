@@ -40,9 +40,10 @@ class ReadmeTest {
     assertThat(lines.get(2)).isLessThanOrEqualTo(15);
   }
 
+  /** Returns the blocks that declare a class. {@code JavaSnippetsTest} checks the excerpts. */
   private static Stream<String> blocks() throws IOException {
     List<MatchResult> found = JAVA_BLOCK.matcher(Files.readString(README)).results().toList();
-    return found.stream().map(block -> block.group(1));
+    return found.stream().map(block -> block.group(1)).filter(code -> code.contains("class "));
   }
 
   /**
