@@ -7,6 +7,7 @@ import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
 import io.actormesh.membership.formation.SimulatedDisk.State;
 import io.actormesh.membership.quorum.Majority;
+import io.actormesh.test.Tier;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -240,7 +241,7 @@ class OneMeshTest {
   @Example
   @Tag("extended")
   void failedAndDelayedSavesProduceNoSecondMesh() {
-    assertThat(IntStream.range(0, 3_000).filter(seed -> formsSecondMesh(seed, false)))
+    assertThat(IntStream.range(0, Tier.seeds(3_000)).filter(seed -> formsSecondMesh(seed, false)))
         .as("seeds with a second mesh")
         .isEmpty();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.test.OptimizingJvm;
+import io.actormesh.test.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -124,7 +125,7 @@ class LeaseSimulationTest {
 
   @Test
   void fencingTokenExceedsAllEarlierOnes() {
-    for (long seed : Simulation.seeds(100)) {
+    for (long seed : Simulation.seeds(Tier.seeds(100))) {
       AtomicLong highest = new AtomicLong();
       List<Long> increases = new ArrayList<>();
       Protocol.Factory withTokens =
@@ -158,7 +159,7 @@ class LeaseSimulationTest {
   @ParameterizedTest
   @CsvSource({"3, 400", "4, 200", "5, 250", "9, 15"})
   void oneFaultyNodeHarmsNoOtherNode(int size, int schedules) {
-    for (long seed : Simulation.seeds(schedules)) {
+    for (long seed : Simulation.seeds(Tier.seeds(schedules))) {
       run(RandomSchedules.oneFaultyNode(seed, size));
     }
   }
@@ -167,7 +168,7 @@ class LeaseSimulationTest {
   @ParameterizedTest
   @CsvSource({"3, 400", "4, 200", "5, 250", "9, 15"})
   void noCombinationOfFaultsRunsWorkTwiceOrPreventsRecovery(int size, int schedules) {
-    for (long seed : Simulation.seeds(schedules)) {
+    for (long seed : Simulation.seeds(Tier.seeds(schedules))) {
       run(RandomSchedules.anything(seed, size));
     }
   }
@@ -176,7 +177,7 @@ class LeaseSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void updateAndRollbackAreSafeUnderPartitions(int size) {
-    for (long seed : Simulation.seeds(100)) {
+    for (long seed : Simulation.seeds(Tier.seeds(100))) {
       Schedule schedule = RandomSchedules.updateWithPartition(seed, size);
 
       Simulation.run(schedule, EarlierRelease::new, ProductionProtocol::new).assertNoViolation();

@@ -6,6 +6,7 @@ import static io.actormesh.throttle.simulation.Simulation.MILLI;
 import static io.actormesh.throttle.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.Tier;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.simulation.RetryStorm.Protection;
 import io.actormesh.throttle.simulation.Simulation.Result;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class SurgeSimulationTest {
 
-  private static final int SEEDS = 5;
+  private static final int SEEDS = Tier.seeds(5);
 
   /** The service times of a dependency that has become slower but has no contention. */
   enum Slowdown {
@@ -105,7 +106,7 @@ class SurgeSimulationTest {
 
   @Test
   void admitsStepToAlmostFullLoadOnSharedProcessors() {
-    for (int seed = 1; seed <= 40; seed++) {
+    for (int seed = 1; seed <= Tier.seeds(40); seed++) {
       Simulation simulation = atHalfLoad(QueueLocation.SHARED_CPU.behindInstance(seed));
       Result result = simulation.run(20 * SECOND, t -> CAPACITY * 0.95);
       assertThat(result.rejected()).as("seed %d", seed).isZero();

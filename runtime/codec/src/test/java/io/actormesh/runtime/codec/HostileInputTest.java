@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.actormesh.runtime.codec.Shop.Command;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.test.RandomValues;
+import io.actormesh.test.Tier;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that malformed input causes no exception other than {@link CodecException}. */
 @SuppressWarnings("NullAway") // The tests pass null as the reply reference.
 class HostileInputTest {
-  private static final int MUTATIONS = 20_000;
+  private static final int MUTATIONS = Tier.seeds(20_000);
   private static final long SEED = 20_240_917L;
   private static final long MAX_ALLOCATED_BYTES_PER_MESSAGE = 8L << 20;
 

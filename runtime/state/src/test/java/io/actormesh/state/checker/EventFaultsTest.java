@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.actormesh.state.PostgresServer;
 import io.actormesh.state.checker.History.Write;
 import io.actormesh.test.StartsJvms;
+import io.actormesh.test.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,12 +37,18 @@ class EventFaultsTest {
 
   private static final long SEED = Long.getLong("checker.seed", 0);
   private static final int ROUNDS = Integer.getInteger("checker.rounds", 1);
+
+  /** The faults that the gate omits, because they restart every node. */
+  private static final Set<Fault> SLOW_FAULTS =
+      Set.of(Fault.ROLLING_UPDATE, Fault.DUMP_AND_RESTORE);
+
   private static final List<Fault> FAULTS =
       Optional.ofNullable(System.getProperty("checker.faults"))
           .map(names -> Stream.of(names.split(",", -1)).map(Fault::valueOf).toList())
           .orElse(
               Stream.of(Fault.values())
                   .filter(fault -> SEED != 0 || fault != Fault.ROLLING_RESTART)
+                  .filter(fault -> Tier.isFull() || !SLOW_FAULTS.contains(fault))
                   .toList());
 
   @Test

@@ -7,6 +7,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.durable.partition.HandOffCluster.Node;
 import io.actormesh.runtime.keyed.Retainer;
+import io.actormesh.test.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,14 +179,14 @@ class PartitionHandOffTest {
 
   @Test
   void atMostOneNodeRunsEntitiesAndOneEventuallyServesInAnyEventOrder() {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < Tier.seeds(300); seed++) {
       new RandomMoves(seed, false).run(300);
     }
   }
 
   @Test
   void noNodeAcceptsARetainedKeyAndOneEventuallyServesTheOthersInAnyEventOrder() {
-    for (int seed = 0; seed < 150; seed++) {
+    for (int seed = 0; seed < Tier.seeds(150); seed++) {
       new RandomMoves(seed, true).run(300);
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.actormesh.runtime.events.ConsumerSettings;
 import io.actormesh.runtime.events.delivery.SimulatedNode.Outcome;
+import io.actormesh.test.Tier;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -151,7 +152,7 @@ class DeliverySchedulerTest {
 
   @Test
   void noEventIsSkippedOrRepeatedUnderRandomFaults() {
-    for (int seed = 0; seed < 120; seed++) {
+    for (int seed = 0; seed < Tier.seeds(120); seed++) {
       int current = seed;
       assertThatCode(() -> runWithFaults(current)).as("seed " + seed).doesNotThrowAnyException();
     }
