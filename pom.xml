@@ -880,7 +880,8 @@
     <profile>
       <id>runner</id>
       <properties>
-        <test.description>${maven.multiModuleProjectDirectory}/target/test-modules/${project.artifactId}</test.description>
+        <test.modules>target/test-modules</test.modules>
+        <test.description>${maven.multiModuleProjectDirectory}/${test.modules}/${project.artifactId}</test.description>
       </properties>
       <build>
         <plugins>

@@ -1,9 +1,11 @@
-# Fetches the programs that the tests of ./test --all need. Source this file after needs.sh.
+# Fetches the programs that the slow tests need, and starts the test runner. Source this file after needs.sh.
 #
 # Each need_ function fails if it cannot provide its program. The tests check their own prerequisites, so they are then
 # skipped, or fail in CI. Bash ignores "set -e" in a function whose status is tested, so every step is checked.
 
 is_root() { [ "$(id -u)" -eq 0 ]; }
+
+is_ci() { [[ ${CI:-} != @(|false|0) ]]; }
 
 has() {
   local program
@@ -130,6 +132,17 @@ need_grpc_interop() {
     cp "$pom" "$folder/installed-pom.xml"
 }
 
+# Sets jdk to the home directory of a JDK.
+# Usage: need_jdk <major version>
+need_jdk() {
+  for jdk in "${JAVA_HOME:-}" /usr/lib/jvm/* "$cache/jdk-$1/lib/jvm"; do
+    [ -x "$jdk/bin/javac" ] && grep -qs "^JAVA_VERSION=\"$1[.\"]" "$jdk/release" && return
+  done
+  from_conda "jdk-$1" "openjdk=$1" && return
+  echo "JDK $1 is missing. Install it in /usr/lib/jvm, or install micromamba." >&2
+  return 1
+}
+
 # Provides the given tools. In CI, it exits at once if one is unavailable, because the tests would fail much later.
 # Usage: need_test_tools <name of a need_ function without the prefix>...
 need_test_tools() {
@@ -137,8 +150,18 @@ need_test_tools() {
   mkdir -p "$cache"
   for tool in "$@"; do
     "need_$tool" && continue
-    case ${CI:-} in '' | false | 0) continue ;; esac
+    is_ci || continue
     echo "Missing prerequisite: ${tool//_/ }. Provide it as CONTRIBUTING.md describes, or unset CI to skip its tests." >&2
     exit 1
   done
+}
+
+# Runs tests that Maven has compiled and described with the profile "runner".
+# Usage: run_suite <directory of the descriptions> <directory of the run> <regex for the classes> <argument of SuiteRunner>...
+run_suite() {
+  # The runner's class path is also that of the test JVMs, so it must not have the libraries of the runner's own tests.
+  local libraries
+  libraries=$(tr : '\n' <"$1/actormesh-test-runner/dependencies.txt" | grep -v /io/netty/ | paste -sd : -)
+  "$(java_command)" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$PWD/tests/runner/target/classes:$libraries" \
+    "-Dtest.modules=$1" "-Dtest.run=$2" "-Dtest.only=$3" io.actormesh.test.runner.SuiteRunner "${@:4}"
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,12 +45,16 @@ final class Terminal implements AutoCloseable {
    * subsequent commands.
    */
   String run(String commands) throws Exception {
+    return run(commands, Duration.ofSeconds(TIMEOUT_SECONDS));
+  }
+
+  String run(String commands, Duration timeout) throws Exception {
     Path out = Files.createTempFile("out", null);
     Path directoryFile = Files.createTempFile("end", null);
     String script = "set -e\n" + withRealPorts(commands) + "\npwd >" + directoryFile;
     Process process = process(script, out.toFile()).start();
     try {
-      assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
+      assertThat(process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS))
           .as(() -> "commands complete in time: " + commands + "\n" + Page.read(out))
           .isTrue();
     } finally {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a test class.
@@ -20,6 +21,11 @@ record ClassResult(int passed, List<String> failures, List<String> skips, Durati
 
   static ClassResult failed(String message, Duration duration) {
     return new ClassResult(0, List.of(message), List.of(), duration);
+  }
+
+  ClassResult withFailure(String message) {
+    return new ClassResult(
+        passed, Stream.concat(failures.stream(), Stream.of(message)).toList(), skips, duration);
   }
 
   static ClassResult readFrom(DataInput in) throws IOException {

@@ -1,17 +1,19 @@
 package io.actormesh.test.runner;
 
-import static java.util.stream.Collectors.toMap;
-
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The recorded durations of the slow test classes. They only decide the order of the classes, so an
- * outdated or missing value costs time but never changes a result.
+ * The recorded durations of the slow test classes, which decide the order of the classes and count
+ * toward the budget of the gate.
  */
 final class Durations {
+
+  static final Path FILE = Path.of("build-config", "test-durations.txt");
 
   private static final Duration MIN_RECORDED = Duration.ofSeconds(2);
 
@@ -30,7 +32,11 @@ final class Durations {
     for (String line : lines) {
       if (!line.matches("\\S+ \\d{1,6}")) {
         throw new IllegalArgumentException(
-            "Invalid test duration: '" + line + "' (expected: a line such as router/MaglevTest 3)");
+            "Invalid line in "
+                + FILE
+                + ": '"
+                + line
+                + "' (expected: a line such as router/MaglevTest 3)");
       }
       String[] fields = line.split(" ", -1);
       byLabel.put(fields[0], Duration.ofSeconds(Long.parseLong(fields[1])));
@@ -38,21 +44,48 @@ final class Durations {
     return new Durations(byLabel);
   }
 
-  /** Returns the lines that record the durations of a run. */
-  static List<String> format(Map<TestClass, ClassResult> results) {
-    Map<String, Long> seconds =
-        results.entrySet().stream()
-            .filter(each -> each.getValue().duration().compareTo(MIN_RECORDED) >= 0)
-            .collect(
-                toMap(
-                    each -> each.getKey().label(),
-                    each -> each.getValue().duration().toSeconds(),
-                    Math::max,
-                    TreeMap::new));
-    return seconds.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList();
+  /** Returns the durations of the parts that a gate selects. */
+  Durations in(Gate gate) {
+    Map<String, Duration> selected = new TreeMap<>(byLabel);
+    gate.entries().forEach((label, entry) -> selected.put(label, entry.duration()));
+    return new Durations(selected);
+  }
+
+  /**
+   * Returns the lines that record the durations of a run. They are scaled so that the classes with
+   * a record keep their total, which makes them independent of the machine's speed.
+   */
+  List<String> format(Map<TestClass, ClassResult> results) {
+    double recorded = 1;
+    double measured = 1;
+    for (var each : results.entrySet()) {
+      if (byLabel.containsKey(each.getKey().label())) {
+        recorded += expected(each.getKey()).toMillis();
+        measured += each.getValue().duration().toMillis();
+      }
+    }
+    Map<String, Long> lines = new TreeMap<>();
+    for (var each : results.entrySet()) {
+      TestClass test = each.getKey();
+      long seconds = Math.round(each.getValue().duration().toMillis() * recorded / measured / 1000);
+      if (seconds >= MIN_RECORDED.toSeconds()
+          || test.has(TestClass.EXTENDED)
+          || byLabel.containsKey(test.label())) {
+        lines.merge(test.label(), Math.max(1, seconds), Math::max);
+      }
+    }
+    return lines.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList();
+  }
+
+  Set<String> labels() {
+    return byLabel.keySet();
   }
 
   Duration expected(TestClass test) {
-    return byLabel.getOrDefault(test.label(), UNRECORDED);
+    return of(test.label());
+  }
+
+  Duration of(String label) {
+    return byLabel.getOrDefault(label, UNRECORDED);
   }
 }

@@ -56,7 +56,7 @@ final class Lane {
         workerLogs = logs.resolve(++started + "-" + test.jvm().name());
         worker = WorkerProcess.start(test.jvm(), suite, workerLogs);
       }
-      return worker.run(test);
+      return worker.run(test, suite);
     } catch (IOException e) {
       Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
       String problem = describe(e, duration);

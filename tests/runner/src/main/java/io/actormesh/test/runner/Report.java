@@ -66,6 +66,11 @@ final class Report {
     out.printf("%6s  %-20s %s%n", format(elapsed.get()), module, counts(ofModule));
   }
 
+  /** Fails a class that has already finished. */
+  synchronized void addFailure(TestClass test, String message) {
+    results.computeIfPresent(test, (key, result) -> result.withFailure(message));
+  }
+
   synchronized Map<TestClass, ClassResult> results() {
     return Map.copyOf(results);
   }

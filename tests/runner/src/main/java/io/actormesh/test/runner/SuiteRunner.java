@@ -16,18 +16,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 
 /**
  * The main class, which {@code ./test} starts in the repository's root after the build. One lane
  * runs the multi-JVM queue while the others run the light tests.
+ *
+ * <p>The system property {@code test.only} restricts the run to the classes whose label contains a
+ * match of a regular expression. {@code test.modules} and {@code test.run} replace the directories
+ * of the module descriptions and of this run.
  */
 public final class SuiteRunner {
 
   /** The directory of this run. It is two levels below the root, like most modules. */
-  private static final Path RUN = Path.of("target", "test-run").toAbsolutePath();
+  private static final Path RUN =
+      Path.of(System.getProperty("test.run", "target/test-run")).toAbsolutePath();
 
-  private static final Path MODULES = Path.of("target", "test-modules");
-  private static final Path DURATIONS = Path.of("build-config", "test-durations.txt");
+  private static final Path MODULES =
+      Path.of(System.getProperty("test.modules", "target/test-modules"));
 
   /**
    * The number of lanes. One more than the number of cores keeps them busy while tests wait. With
@@ -44,8 +50,18 @@ public final class SuiteRunner {
   private SuiteRunner(Suite suite, Duration earlierPhases) throws IOException {
     this.suite = suite;
     this.startNanos = System.nanoTime();
-    this.durations = Durations.parse(Files.readAllLines(DURATIONS));
-    this.classes = TestDiscovery.find(TestModule.readAll(MODULES), suite.excludedTags(), RUN);
+    this.durations = Durations.parse(Files.readAllLines(Durations.FILE)).in(suite.gate());
+    Pattern only = Pattern.compile(System.getProperty("test.only", ""));
+    this.classes =
+        TestDiscovery.find(TestModule.readAll(MODULES), suite.excludedTags(), RUN).stream()
+            .filter(test -> suite.gate().includes(test) && only.matcher(test.label()).find())
+            .toList();
+    if (classes.isEmpty()) {
+      throw new IllegalArgumentException(
+          "No class of this suite matches '"
+              + only
+              + "' (expected: a part of a label such as router/MaglevTest). Slow classes need --all.");
+    }
     this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
   }
 
@@ -63,7 +79,15 @@ public final class SuiteRunner {
       phases.put(args[index], Duration.ofSeconds(Long.parseLong(args[index + 1])));
     }
     Duration earlier = phases.values().stream().reduce(Duration.ZERO, Duration::plus);
-    SuiteRunner runner = new SuiteRunner(Suite.named(args[0], seed), earlier);
+    SuiteRunner runner;
+    try {
+      Gate gate = Gate.parse(Files.readString(Gate.FILE));
+      runner = new SuiteRunner(Suite.named(args[0], gate, seed), earlier);
+    } catch (IllegalArgumentException invalid) {
+      System.err.println(invalid.getMessage());
+      System.exit(2);
+      return;
+    }
     phases.forEach(runner.report::addPhase);
     System.exit(runner.run() ? 0 : 1);
   }
@@ -98,7 +122,11 @@ public final class SuiteRunner {
     report.addPhase("Tests", elapsed());
     report.addPhase("  The multi-JVM queue", ends.get(0));
     report.addPhase("  The light tests beside it", Collections.max(ends.subList(1, ends.size())));
-    Files.write(RUN.resolve(DURATIONS.getFileName()), Durations.format(report.results()));
+    // A leak is reported after a garbage collection, which can follow the end of its class.
+    for (TestClass test : classes) {
+      Leaks.find(test).ifPresent(leak -> report.addFailure(test, leak));
+    }
+    Files.write(RUN.resolve(Durations.FILE.getFileName()), durations.format(report.results()));
     report.printSummary(suite.budget());
     return report.passed();
   }

@@ -10,6 +10,9 @@ import java.util.Set;
  */
 record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) {
 
+  /** The tag of the slow tests, which the quick suite omits. */
+  static final String EXTENDED = "extended";
+
   /** The tag of {@code @StartsJvms}, whose classes form the multi-JVM queue. */
   static final String STARTS_JVMS = "starts-jvms";
 

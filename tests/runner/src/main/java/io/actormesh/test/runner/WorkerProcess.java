@@ -91,12 +91,14 @@ final class WorkerProcess {
    *
    * @throws IOException if the JVM exits, or if the class exceeds the suite's timeout
    */
-  ClassResult run(TestClass test) throws IOException {
+  ClassResult run(TestClass test, Suite suite) throws IOException {
     TestModule module = test.module();
     out.writeUTF(test.name());
     out.writeUTF(module.outputOf(test.name()).toString());
     out.writeUTF(module.directory().toString());
     out.writeUTF(join(module.classPath()));
+    out.writeUTF(suite.gate().casesOf(test.label()).format());
+    out.writeUTF(Leaks.level(module, suite));
     out.flush();
     return ClassResult.readFrom(in);
   }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.netty.buffer.ByteBufAllocator;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the nested classes in real test JVMs. Neither Surefire nor the runner finds them. */
 @Tag("extended")
@@ -27,6 +32,8 @@ class LaneTest {
   private static final Duration GENEROUS = Duration.ofMinutes(1);
 
   @TempDir Path directory;
+
+  private Gate gate = Gate.EVERYTHING;
 
   @Test
   void everyOutcomeIsCountedAndTheOutputIsSaved() throws Exception {
@@ -63,13 +70,39 @@ class LaneTest {
     assertThat(results.get(0).failures()).singleElement().asString().contains("failed to start");
   }
 
+  @Test
+  void gateRunsTheQuickTestsAndTheSelectedCasesAndReportsUnknownOnes() throws Exception {
+    Cases cases = Cases.parse("selected numbered[2,9] renamed");
+    gate = new Gate(Map.of("m/LaneTest$Slow", new Gate.Entry(Duration.ZERO, cases)));
+
+    ClassResult result = run("", GENEROUS, Slow.class).get(0);
+
+    assertThat(result.passed()).isEqualTo(3);
+    assertThat(output(Slow.class)).contains("quick()", "selected()", "numbered(int)[2]");
+    assertThat(result.failures()).singleElement().asString().contains("gate.txt", "renamed", "#9");
+  }
+
+  @Test
+  void bufferThatIsNeverReleasedIsFound() throws Exception {
+    List<ClassResult> results = run("", GENEROUS, Leaking.class, Mixed.class);
+
+    assertThat(results.get(0).failures()).isEmpty();
+    assertThat(leakOf(Leaking.class)).get().asString().contains("ByteBuf.release()");
+    assertThat(leakOf(Mixed.class)).isEmpty();
+  }
+
+  private Optional<String> leakOf(Class<?> type) throws IOException {
+    return Leaks.find(new TestClass(module(""), type.getName(), TestJvm.of(module("")), Set.of()));
+  }
+
   private List<ClassResult> run(String options, Duration timeout, Class<?>... types)
       throws InterruptedException {
     TestModule module = module(options);
     TestJvm jvm = TestJvm.of(module);
     List<TestClass> classes =
         Stream.of(types).map(type -> new TestClass(module, type.getName(), jvm, Set.of())).toList();
-    Suite suite = new Suite(Set.of("soak"), Optional.empty(), timeout, OptionalLong.empty());
+    Suite suite =
+        new Suite(Set.of("soak"), gate, true, Optional.empty(), timeout, OptionalLong.empty());
     List<ClassResult> results = new ArrayList<>();
     new Lane(suite, directory.resolve("logs"), (test, result) -> results.add(result))
         .drain(new Schedule(classes, Durations.parse(List.of())));
@@ -106,6 +139,37 @@ class LaneTest {
     @Tag("soak")
     void isExcluded() {
       fail("excluded");
+    }
+  }
+
+  static class Slow {
+    @Test
+    void quick() {}
+
+    @Test
+    @Tag("extended")
+    void selected() {}
+
+    @Test
+    @Tag("extended")
+    void omitted() {}
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    @Tag("extended")
+    void numbered(int number) {
+      assertThat(number).isEqualTo(2);
+    }
+  }
+
+  static class Leaking {
+    @Test
+    void leaks() throws IOException {
+      Path output = Path.of("target/surefire-reports", getClass().getName() + "-output.txt");
+      while (!Files.readString(output).contains("LEAK")) {
+        ByteBufAllocator.DEFAULT.directBuffer().writeByte(1);
+        System.gc();
+      }
     }
   }
 

@@ -54,6 +54,16 @@ class ReportTest {
   }
 
   @Test
+  void leakFailsAClassThatHasPassed() {
+    Report report = report(List.of(FIRST));
+    report.add(FIRST, passed(1));
+    report.addFailure(FIRST, "Netty reported a leak");
+
+    assertThat(summary(report, ELAPSED)).contains("reported a leak", "1 passed, 1 failed");
+    assertThat(report.passed()).isFalse();
+  }
+
+  @Test
   void runFailsIfAClassOrEveryTestWasOmitted() {
     Report report = report(List.of(FIRST, SECOND));
     report.add(FIRST, passed(1));
