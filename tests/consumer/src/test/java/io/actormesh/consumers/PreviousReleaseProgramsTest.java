@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PreviousReleaseProgramsTest {
 
   private static final String RELEASE = "10c997d0";
+  private static final String RELEASE_VERSION = "0.1.0-SNAPSHOT";
   private static final String BOM = "tools/bom/pom.xml";
   private static final String TESTS_PASSED =
       "Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0";
@@ -70,7 +71,9 @@ class PreviousReleaseProgramsTest {
   @Test
   @UsesRelease(RELEASE)
   void springSamplePassesItsTests(EarlierRelease release, @TempDir Path folder) {
-    assertTestsPass(MavenProject.copy(release.sources().resolve("samples/spring-boot"), folder));
+    assertTestsPass(
+        MavenProject.copy(release.sources().resolve("samples/spring-boot"), folder),
+        RELEASE_VERSION);
   }
 
   @Test
@@ -90,17 +93,13 @@ class PreviousReleaseProgramsTest {
       terminal.run(StartAProjectTest.generateCommand().replace(BuiltRepository.version(), version));
     }
 
-    assertTestsPass(
-        new MavenProject(folder.resolve("hello"))
-            .replace("pom.xml", version, BuiltRepository.version()));
+    assertTestsPass(new MavenProject(folder.resolve("hello")), version);
   }
 
-  private static void assertTestsPass(MavenProject project) {
-    String output =
-        project.build(
-            "test",
-            "-Dactormesh.version=" + BuiltRepository.version(),
-            "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+  private static void assertTestsPass(MavenProject project, String version) {
+    String property = "<actormesh.version>";
+    project.replace("pom.xml", property + version, property + BuiltRepository.version());
+    String output = project.build("test", "-DargLine=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 
     assertThat(output).containsPattern(TESTS_PASSED);
   }
