@@ -19,6 +19,7 @@ final class Heartbeats {
   private final LeaseTerms terms;
   private final Holder holder;
   private final Starvation starvation;
+  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private long paddedAt = NEVER;
   private long announcedExtension;
@@ -28,11 +29,13 @@ final class Heartbeats {
       LeaseTerms terms,
       Holder holder,
       Starvation starvation,
+      EarlierReleases earlier,
       LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.holder = holder;
     this.starvation = starvation;
+    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -74,22 +77,13 @@ final class Heartbeats {
   /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */
   long requestedHold() {
     long usual = terms.hold(voters.size(), holder.isFenced());
-    return voters.hasEarlierRelease()
-        ? usual
-        : Math.max(usual, Math.min(usual + starvation.current(), terms.removalTime()));
+    long extended = Math.max(usual, Math.min(usual + starvation.current(), terms.removalTime()));
+    return earlier.limitHold(extended, holder.isFenced());
   }
 
   private long grant(Peer peer, Request request) {
-    return confirms(peer)
+    return !peer.revoked && earlier.allowConfirmation(peer)
         ? Math.min(terms.longestHold(), request.hold() + starvation.current())
         : 0;
-  }
-
-  /**
-   * Returns whether this node confirms a member. An earlier release removes any member that stays
-   * suspected, and relies on its lease to have ended by then.
-   */
-  boolean confirms(Peer peer) {
-    return !peer.revoked && !(voters.hasEarlierRelease() && voters.isSuspected(peer));
   }
 }

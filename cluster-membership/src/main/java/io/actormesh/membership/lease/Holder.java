@@ -31,6 +31,7 @@ final class Holder {
   private final Voters voters;
   private final LeaseTerms terms;
   private final LeaseClock clock;
+  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Startup startup;
   private final List<LeasedWork> work = new ArrayList<>();
@@ -53,10 +54,12 @@ final class Holder {
       LeaseTerms terms,
       LeaseClock clock,
       Startup startup,
+      EarlierReleases earlier,
       LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
     this.clock = clock;
+    this.earlier = earlier;
     this.environment = environment;
     this.startup = startup;
   }
@@ -91,25 +94,13 @@ final class Holder {
 
   /** Records a member's confirmation of the request that this node sent at the given time. */
   void onConfirmed(Peer peer, long requestedAt, long hold, long now) {
-    // An earlier release removes a node after a fixed time, whatever its lease.
-    long usable = voters.hasEarlierRelease() ? Math.min(hold, usualHold()) : hold;
+    long usable = earlier.limitHold(hold, false);
     long untilLastCall = terms.untilLastCall(usable, voters.size());
     // A first confirmation that is too late to be of use must not end the excuse of a new member.
     boolean useful = peer.confirmation.wasReceived() || now <= requestedAt + untilLastCall;
     if (useful && requestedAt >= distrustedBefore) {
       peer.confirmation.add(requestedAt, usable, untilLastCall);
     }
-  }
-
-  private long usualHold() {
-    return terms.hold(voters.size(), false);
-  }
-
-  /** Shortens extended confirmations, because a member of an earlier release has joined. */
-  void onEarlierReleaseJoined(long now) {
-    long hold = usualHold();
-    long untilLastCall = terms.untilLastCall(hold, voters.size());
-    voters.peers().forEach(peer -> peer.confirmation.limit(now, hold, untilLastCall));
   }
 
   /** Discards all confirmations, because more time may have passed than the clock shows. */

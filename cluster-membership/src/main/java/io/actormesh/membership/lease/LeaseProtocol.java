@@ -36,9 +36,9 @@ public final class LeaseProtocol {
 
   private final LeaseTerms terms;
   private final Timers timers;
-  private final LeaseEnvironment environment;
   private final LeaseClock clock;
   private final Voters voters;
+  private final EarlierReleases earlier;
   private final Starvation starvation;
   private final Startup startup;
   private final Holder holder;
@@ -59,16 +59,16 @@ public final class LeaseProtocol {
       LeaseEnvironment environment) {
     this.terms = terms;
     this.timers = timers;
-    this.environment = environment;
     this.clock = new LeaseClock(timers, environment::wallMillis);
     this.voters = new Voters(self, environment.wallMillis(), majority, terms);
+    this.earlier = new EarlierReleases(voters, terms, clock, environment);
     this.starvation = new Starvation(terms);
-    this.startup = new Startup(voters, terms, environment);
-    this.holder = new Holder(voters, terms, clock, startup, environment);
-    this.suspicions = new Suspicions(voters, terms, startup, environment);
-    this.revocations = new Revocations(voters, terms, environment);
+    this.startup = new Startup(voters, terms, earlier, environment);
+    this.holder = new Holder(voters, terms, clock, startup, earlier, environment);
+    this.suspicions = new Suspicions(voters, terms, startup, earlier, environment);
+    this.revocations = new Revocations(voters, terms, earlier, environment);
     this.takeovers = new Takeovers(voters, environment::wallMillis);
-    this.heartbeats = new Heartbeats(voters, terms, holder, starvation, environment);
+    this.heartbeats = new Heartbeats(voters, terms, holder, starvation, earlier, environment);
   }
 
   /** Returns whether a call to leased work may start. */
@@ -112,13 +112,10 @@ public final class LeaseProtocol {
     MemberStatus own = view.selfMember().map(Member::status).orElse(MemberStatus.DOWN);
     if (own != MemberStatus.DOWN) {
       Electorate previous = voters.electorate();
-      boolean hadEarlierRelease = voters.hasEarlierRelease();
       List<Peer> departed = voters.update(view, own, now);
+      earlier.onView(now);
       if (voters.isCountBased()) {
         revocations.onView(departed, previous, now);
-      }
-      if (voters.hasEarlierRelease() && !hadEarlierRelease) {
-        holder.onEarlierReleaseJoined(now);
       }
     } else if (voters.hasJoined()) {
       holder.onRemoved(now);
@@ -156,13 +153,7 @@ public final class LeaseProtocol {
 
   /** Returns whether to confirm a member of an earlier release, and records the confirmation. */
   public boolean confirmEarlierRelease(NodeId member) {
-    Peer peer = voters.peer(member);
-    boolean confirms =
-        peer != null && peer.status() != MemberStatus.DOWN && heartbeats.confirms(peer);
-    if (peer != null && confirms) {
-      peer.grant(clock.now(), terms.holdOfEarlierReleases());
-    }
-    return confirms;
+    return earlier.confirm(member);
   }
 
   /**
@@ -255,7 +246,7 @@ public final class LeaseProtocol {
     Opinions opinions = opinions(now);
     boolean padded = heartbeats.startRound(suspicions.isAnyLinkLate(), now);
     for (Peer peer : voters.peers()) {
-      if (peer.isEarlierRelease) {
+      if (!EarlierReleases.sendsHeartbeats(peer)) {
         requestConfirmation(peer, now);
       } else {
         boolean isNew = !peer.confirmation.wasReceived();
@@ -265,20 +256,14 @@ public final class LeaseProtocol {
   }
 
   private void requestConfirmation(Peer peer, long sentAt) {
-    long hold = heartbeats.requestedHold();
-    long token = takeovers.highestToken();
-    environment.requestConfirmation(
-        peer.id,
-        hold,
-        confirms -> {
+    earlier.requestConfirmation(
+        peer,
+        heartbeats.requestedHold(),
+        takeovers.highestToken(),
+        sentAt,
+        echo -> {
           long now = clock.now();
-          peer.link.onHeard(now);
-          // An earlier release stores no tokens, so only the wall clocks order them.
-          peer.token = Math.max(peer.token, token);
-          // A refusal can also mean that the member does not know of this node's join.
-          if (confirms || !voters.isJoining()) {
-            onEcho(peer, new Echo(sentAt, 0, confirms ? hold : 0, 0), now);
-          }
+          onEcho(peer, echo, now);
           if (isWaitingForResponses(now)) {
             tickWithin(REACTION_MILLIS);
           }

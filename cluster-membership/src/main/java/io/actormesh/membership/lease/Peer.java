@@ -20,7 +20,6 @@ final class Peer {
   private static final long TIMER_MILLIS = 100;
 
   final NodeId id;
-  final boolean isEarlierRelease;
   final Confirmation confirmation = new Confirmation();
   final Link link;
 
@@ -49,7 +48,6 @@ final class Peer {
   Peer(Member member, long now) {
     this.id = member.id();
     this.member = member;
-    this.isEarlierRelease = !member.roles().contains(LeaseProtocol.ROLE);
     this.link = new Link(now);
   }
 

@@ -4,7 +4,6 @@ import static io.actormesh.membership.lease.LeaseClock.FOREVER;
 
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.lease.LeaseHeartbeat.Request;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,9 +24,6 @@ final class Revocations {
   /** The time after which a node downs a member although a node with a lower address should. */
   private static final long TAKEOVER_MILLIS = 2_000;
 
-  /** The time for a suspicion to reach a member of an earlier release through gossip. */
-  private static final long GOSSIP_MILLIS = 2_000;
-
   /** The time for which a vote is repeated after the last sign that someone needs it. */
   private static final long REPEAT_MILLIS = 3_000;
 
@@ -36,15 +32,18 @@ final class Revocations {
 
   private final Voters voters;
   private final LeaseTerms terms;
+  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
   private boolean settled;
   private boolean known;
   private boolean hasNews;
 
-  Revocations(Voters voters, LeaseTerms terms, LeaseEnvironment environment) {
+  Revocations(
+      Voters voters, LeaseTerms terms, EarlierReleases earlier, LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
+    this.earlier = earlier;
     this.environment = environment;
   }
 
@@ -61,10 +60,7 @@ final class Revocations {
         revocation.onSeen(peer, voters.electorate());
         revocation.convicted =
             peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING;
-        if (voters.hasEarlierRelease()) {
-          // An earlier release would confirm the member again if it became reachable.
-          environment.markUnreachable(member);
-        }
+        earlier.onRevoked(member);
       }
     }
     return revocation;
@@ -126,7 +122,7 @@ final class Revocations {
       boolean isDown = peer == null || peer.status() == MemberStatus.DOWN;
       revocation.knowsVoters |= settled && !isDown;
       if (!revocation.stopped) {
-        addVotesOfEarlierReleases(revocation, isHeard, now);
+        earlier.addVotes(revocation, isHeard, now);
         revocation.stopped =
             (isDown && revocation.knowsVoters && revocation.hasExpired(established, now))
                 || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
@@ -138,34 +134,11 @@ final class Revocations {
     }
   }
 
-  /**
-   * A member of an earlier release does not vote. It refuses confirmations while gossip shows the
-   * subject as unreachable or down, which is as much as its own removals rely on.
-   */
-  private void addVotesOfEarlierReleases(Revocation revocation, Predicate<Peer> isHeard, long now) {
-    if (!voters.hasEarlierRelease()) {
-      return;
-    }
-    Peer subject = revocation.subject();
-    Request request = subject == null ? null : subject.request();
-    long hold = request == null ? terms.holdOfEarlierReleases() : request.hold();
-    long since = subject == null ? FOREVER : subject.shunnedSince;
-    if (voters.peer(revocation.member) == null) {
-      since = Math.min(since, now);
-    }
-    for (Peer peer : voters.peers()) {
-      if (peer.isEarlierRelease && since < FOREVER && isHeard.test(peer)) {
-        revocation.add(peer.id, Math.max(since, peer.link.unheardAt) + GOSSIP_MILLIS + hold, true);
-      }
-    }
-  }
-
   private void downIfDue(Revocation revocation, Peer peer, Predicate<Peer> isHeard, long now) {
     if (revocation.downed) {
       return;
     }
-    // An earlier release starts the work of a removed member without waiting for its lease.
-    long lead = voters.hasEarlierRelease() ? 0 : terms.downingLead();
+    long lead = earlier.downingLead();
     // A member that an operator has downed is removed at once, because its vote may be missing from
     // the majority of the others.
     if (revocation.decidedAt == FOREVER
@@ -177,7 +150,7 @@ final class Revocations {
     // Concurrent changes would delay the convergence of gossip, so one node goes first.
     boolean isFirst =
         voters.electorate().predecessors().stream()
-            .noneMatch(other -> !other.isEarlierRelease && isHeard.test(other));
+            .noneMatch(other -> EarlierReleases.sendsHeartbeats(other) && isHeard.test(other));
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
       if (revocation.convicted) {
@@ -227,7 +200,9 @@ final class Revocations {
             || !voters.isCountBased()
             || now - voters.joinedAt() > terms.longestHold()
             || voters.peers().stream()
-                .filter(peer -> peer.status() == MemberStatus.UP && !peer.isEarlierRelease)
+                .filter(
+                    peer ->
+                        peer.status() == MemberStatus.UP && EarlierReleases.sendsHeartbeats(peer))
                 .allMatch(peer -> peer.revoked || peer.request() != null);
     return known;
   }

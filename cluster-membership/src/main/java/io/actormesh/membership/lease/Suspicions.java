@@ -26,6 +26,7 @@ final class Suspicions {
 
   private final Voters voters;
   private final LeaseTerms terms;
+  private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Startup startup;
   private final LinkHistory history = new LinkHistory();
@@ -36,9 +37,15 @@ final class Suspicions {
   private long unheardAfter;
   private long startingAt = LeaseClock.NEVER;
 
-  Suspicions(Voters voters, LeaseTerms terms, Startup startup, LeaseEnvironment environment) {
+  Suspicions(
+      Voters voters,
+      LeaseTerms terms,
+      Startup startup,
+      EarlierReleases earlier,
+      LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
+    this.earlier = earlier;
     this.environment = environment;
     this.startup = startup;
   }
@@ -153,7 +160,8 @@ final class Suspicions {
     accused.forEach(id -> accusers.put(id, new HashSet<>()));
     for (Peer peer : voters.peers()) {
       if (isWitness(peer, now)) {
-        accusations(peer)
+        earlier
+            .accusationsOf(peer, accused, broken)
             .forEach(id -> accusers.computeIfAbsent(id, none -> new HashSet<>()).add(peer));
       }
     }
@@ -168,18 +176,6 @@ final class Suspicions {
       }
     }
     return convicted;
-  }
-
-  /** A member of an earlier release states no opinions, but follows the suspicions in gossip. */
-  private List<NodeId> accusations(Peer peer) {
-    if (!peer.isEarlierRelease) {
-      return peer.opinions.accused();
-    }
-    return voters.peers().stream()
-        .filter(subject -> accused.contains(subject.id) && !subject.member.reachable())
-        .filter(subject -> !subject.link.refused || broken.contains(subject.id))
-        .map(subject -> subject.id)
-        .toList();
   }
 
   private boolean remains(NodeId member) {

@@ -27,7 +27,6 @@ final class Voters {
   private final Map<NodeId, Peer> byId = new HashMap<>();
   private MembershipView view;
   private Electorate electorate;
-  private boolean hasEarlierRelease;
   private long joinedAt = FOREVER;
   private long upSince = FOREVER;
 
@@ -64,7 +63,6 @@ final class Voters {
       peers.sort(ORDER);
     }
     electorate = new Electorate(majority, self, selfStatus, peers);
-    hasEarlierRelease = peers.stream().anyMatch(peer -> peer.isEarlierRelease);
     joinedAt = Math.min(joinedAt, now);
     upSince = isJoining() ? upSince : Math.min(upSince, now);
     return departed;
@@ -137,10 +135,6 @@ final class Voters {
   /** Returns whether the strategy lets a majority remove members. */
   boolean isCountBased() {
     return majority.isCountBased();
-  }
-
-  boolean hasEarlierRelease() {
-    return hasEarlierRelease;
   }
 
   /** Returns whether every member that excused this node as a new voter has stopped doing so. */
