@@ -35,7 +35,7 @@ class LeaseModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lease", "membership"})
+  @ValueSource(strings = {"lease", "membership", "probation", "recovery"})
   void workNeverRunsOnTwoNodes(String model, @TempDir Path folder) throws Exception {
     // The verifier also reports no errors if it reaches its limit of memory or depth.
     assertThat(verify(folder, model, "-O1"))
@@ -44,7 +44,7 @@ class LeaseModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lease", "membership"})
+  @ValueSource(strings = {"lease", "membership", "probation", "recovery"})
   void takeoverIsReachable(String model, @TempDir Path folder) throws Exception {
     assertThat(verify(folder, model, "-O0", "-DFIND_TAKEOVER")).contains(COUNTEREXAMPLE);
   }
@@ -69,11 +69,34 @@ class LeaseModelTest {
     "membership, NO_WAIT_FOR_DOWN",
     "membership, JOINER_TALLIES",
     "membership, JOINER_TRUSTS_ALL",
-    "membership, NO_WAIT_FOR_PEERS"
+    "membership, NO_WAIT_FOR_PEERS",
+    "probation, NO_ANCHOR",
+    "probation, NO_ECHOES",
+    "probation, NO_WAIT_FOR_STOP",
+    "probation, ASSUME_STARTING",
+    "probation, LEAVER_IGNORES",
+    "probation, LATE_VOTES",
+    "recovery, JOIN_WITHOUT_LEASE",
+    "recovery, OWN_LIST_ONLY",
+    "recovery, COUNT_EMPTY_DISK",
+    "recovery, COUNT_NEW_MEMBER",
+    "recovery, NO_RECOVERY_PLEDGE",
+    "recovery, NO_FORMATION_PLEDGE",
+    "recovery, NO_JOIN_PLEDGE",
+    "recovery, JOIN_ENDS_PLEDGES",
+    "recovery, PROBE_BEFORE_WAIT",
+    "recovery, STALE_PROBE",
+    "recovery, NO_VOTES"
   })
   void workRunsTwiceWithoutASafetyStep(String model, String variant, @TempDir Path folder)
       throws Exception {
     assertThat(verify(folder, model, "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EXIT_ON_ANY_LEASE", "EXIT_ON_NEWER_LIST"})
+  void healthyNodeExitsOnWeakerEvidence(String variant, @TempDir Path folder) throws Exception {
+    assertThat(verify(folder, "recovery", "-O0", "-D" + variant)).contains(COUNTEREXAMPLE);
   }
 
   /**
