@@ -144,6 +144,11 @@ public final class MembershipView {
     return new MembershipView(version + 1, self, changed, unreachableFor, maxMonitors);
   }
 
+  /** Returns this view with another version, for a sequence of views that is derived from it. */
+  public MembershipView withVersion(long newVersion) {
+    return new MembershipView(newVersion, self, members, unreachableFor, maxMonitors);
+  }
+
   /** Returns a new view without the given member. */
   public MembershipView without(NodeId id) {
     SortedMap<NodeId, Member> changed = new TreeMap<>(members);

@@ -8,7 +8,6 @@ import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.runtime.time.TicklessScheduler;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -27,6 +26,8 @@ public final class ClusterConfig {
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final Duration NEVER = Duration.ofDays(3_650);
 
   private static final int STARTUP_FAILURE_EXIT_CODE = 1;
 
@@ -91,7 +92,7 @@ public final class ClusterConfig {
   private void configureCluster(ClusterSettings settings) {
     String cluster = "pekko.cluster.";
     put(cluster + "app-version", settings.version());
-    put(cluster + "roles", List.of(LeaseProtocol.ROLE));
+    put(cluster + "roles", LeaseProtocol.ROLES);
     put(cluster + "seed-node-timeout", settings.seedTimeout());
     // Joiner enforces the join timeout instead, and reports which contact points it tried.
     put(cluster + "shutdown-after-unsuccessful-join-seed-nodes", "off");
@@ -136,6 +137,7 @@ public final class ClusterConfig {
     put(LeaseActor.DISPATCHER + ".fork-join-executor.parallelism-max", 1);
     put(LeaseTerms.STABLE_AFTER, splitBrain.stableAfter());
     put(LeaseTerms.SHUTDOWN_AFTER, shutdownAfter);
+    put(WithoutMajority.KEY, splitBrain.withoutMajority().name());
     if (splitBrain.isCountBased()) {
       // The lease protocol removes nodes. The resolver, which would down both ends of a broken
       // link, remains the downing provider because a node with another provider cannot join.
@@ -145,7 +147,12 @@ public final class ClusterConfig {
               splitBrain.stableAfter().toMillis(),
               shutdownAfter.toMillis(),
               true);
-      put(resolver + "stable-after", Duration.ofMillis(terms.backstopAfter()));
+      // The resolver would down its whole side, which can include nodes that are to keep serving.
+      put(
+          resolver + "stable-after",
+          splitBrain.withoutMajority() == WithoutMajority.EXIT
+              ? Duration.ofMillis(terms.backstopAfter())
+              : NEVER);
       put(resolver + "down-all-when-unstable", "off");
       // The protocol tests every link, so Pekko's default of 9 would only add messages.
       put(detector + "monitored-by-nr-of-members", MembershipView.MAX_MONITORS);

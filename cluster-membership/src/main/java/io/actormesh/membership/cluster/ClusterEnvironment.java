@@ -11,14 +11,20 @@ import io.actormesh.membership.registry.PeerActor;
 import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.remote.UniqueAddress;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
 
@@ -37,6 +43,7 @@ final class ClusterEnvironment implements LeaseEnvironment {
   private final InstantSource clock;
   private final Executor thread;
   private final Predicate<NodeId> starting;
+  private final ExitPolicy exitPolicy;
   private final Cluster cluster;
   private final CompatibilityExchange exchange;
   private final PeerActors<LeaseHeartbeat> leaseActors;
@@ -53,12 +60,14 @@ final class ClusterEnvironment implements LeaseEnvironment {
       NodeId self,
       InstantSource clock,
       Executor thread,
-      Predicate<NodeId> starting) {
+      Predicate<NodeId> starting,
+      ExitPolicy exitPolicy) {
     this.system = system;
     this.self = self;
     this.clock = clock;
     this.thread = thread;
     this.starting = starting;
+    this.exitPolicy = exitPolicy;
     this.cluster = Cluster.get(system);
     this.exchange = new CompatibilityExchange(system);
     this.leaseActors = new PeerActors<>(system, LeaseActor.NAME);
@@ -85,6 +94,35 @@ final class ClusterEnvironment implements LeaseEnvironment {
   @Override
   public boolean isStarting(NodeId member) {
     return starting.test(member);
+  }
+
+  @Override
+  public boolean isSeenAsUp() {
+    CurrentClusterState state = cluster.state();
+    List<Address> up =
+        StreamSupport.stream(state.getMembers().spliterator(), false)
+            .filter(member -> member.status().equals(MemberStatus.up()))
+            .map(Member::address)
+            .toList();
+    return up.contains(cluster.selfAddress()) && state.getSeenBy().containsAll(up);
+  }
+
+  @Override
+  public boolean runsUnleasedWork() {
+    return exitPolicy.runsUnleasedWork();
+  }
+
+  @Override
+  public Optional<String> reasonToExit() {
+    return exitPolicy.reasonToExit();
+  }
+
+  /**
+   * Stops Pekko Cluster on this node as a crash would. The public API can only leave or down a
+   * member, and both would exclude its vote from the majority that its restart is to restore.
+   */
+  static void stopWithoutLeaving(ActorSystem<?> system) {
+    Cluster.get(system).shutdown();
   }
 
   @Override

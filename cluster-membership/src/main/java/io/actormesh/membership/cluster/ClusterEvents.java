@@ -2,13 +2,19 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
 import org.apache.pekko.cluster.ClusterEvent.ReachabilityChanged;
 import org.apache.pekko.cluster.ClusterEvent.ReachabilityEvent;
 import org.apache.pekko.cluster.ClusterEvent.UnreachableMember;
+import scala.jdk.javaapi.CollectionConverters;
 
 /** Applies Pekko's cluster events to a {@link MembershipView}. */
 final class ClusterEvents {
@@ -29,7 +35,7 @@ final class ClusterEvents {
       return view.with(member.withReachable(!(event instanceof UnreachableMember), now));
     }
     if (event instanceof ReachabilityChanged changed) {
-      return view.withUnreachable(MemberConverter.unreachableFor(changed));
+      return view.withUnreachable(unreachableFor(changed));
     }
     return view;
   }
@@ -38,5 +44,22 @@ final class ClusterEvents {
       MembershipView view, org.apache.pekko.cluster.Member member, Instant now) {
     return view.member(MemberConverter.id(member))
         .orElseGet(() -> MemberConverter.member(member, now));
+  }
+
+  /**
+   * Returns a map from each unreachable member to the members that marked it as unreachable. {@code
+   * ReachabilityChanged} is internal to Pekko, but no public event carries this information.
+   */
+  private static Map<NodeId, Set<NodeId>> unreachableFor(ReachabilityChanged event) {
+    Map<NodeId, Set<NodeId>> observers = new HashMap<>();
+    CollectionConverters.asJava(event.reachability().observersGroupedByUnreachable())
+        .forEach(
+            (subject, observedBy) ->
+                observers.put(
+                    MemberConverter.id(subject),
+                    CollectionConverters.asJava(observedBy).stream()
+                        .map(MemberConverter::id)
+                        .collect(Collectors.toUnmodifiableSet())));
+    return observers;
   }
 }

@@ -54,7 +54,8 @@ final class LeaseActor implements Executor, Timers {
       Majority majority,
       LeaseTerms terms,
       InstantSource clock,
-      Predicate<NodeId> starting) {
+      Predicate<NodeId> starting,
+      ExitPolicy exitPolicy) {
     this.system = system;
     this.view = MembershipView.empty(self);
     this.protocol =
@@ -63,7 +64,7 @@ final class LeaseActor implements Executor, Timers {
             majority,
             terms,
             this,
-            new ClusterEnvironment(system, self, clock, this, starting));
+            new ClusterEnvironment(system, self, clock, this, starting, exitPolicy));
     this.actor =
         system.systemActorOf(
             Behaviors.receive(Object.class)
@@ -85,8 +86,9 @@ final class LeaseActor implements Executor, Timers {
       Majority majority,
       LeaseTerms terms,
       InstantSource clock,
-      Predicate<NodeId> starting) {
-    LeaseActor started = new LeaseActor(system, self, majority, terms, clock, starting);
+      Predicate<NodeId> starting,
+      ExitPolicy exitPolicy) {
+    LeaseActor started = new LeaseActor(system, self, majority, terms, clock, starting, exitPolicy);
     Cluster.get(system)
         .subscribe(
             Adapter.toClassic(started.actor),

@@ -6,6 +6,7 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 final class LostConnectionLog implements Consumer<MembershipView> {
 
   private final Supplier<Map<String, String>> names;
+  private final BooleanSupplier starved;
   private volatile String lastDescription = "";
 
   /**
@@ -24,8 +26,9 @@ final class LostConnectionLog implements Consumer<MembershipView> {
    *
    * @param names supplies the node names by cluster address
    */
-  LostConnectionLog(Supplier<Map<String, String>> names) {
+  LostConnectionLog(Supplier<Map<String, String>> names, BooleanSupplier starved) {
     this.names = names;
+    this.starved = starved;
   }
 
   @Override
@@ -47,6 +50,11 @@ final class LostConnectionLog implements Consumer<MembershipView> {
    * recently.
    */
   String describe() {
+    if (starved.getAsBoolean()) {
+      return ("The node was paused or starved of CPU time, so its heartbeats were late. Check its CPU limit and GC pauses. "
+              + lastDescription)
+          .strip();
+    }
     return lastDescription.isEmpty()
         ? "The node observed no connection failures, so it was either paused or restarted"
             + " elsewhere."

@@ -4,14 +4,10 @@ import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
-import org.apache.pekko.cluster.ClusterEvent.ReachabilityChanged;
 import org.apache.pekko.cluster.UniqueAddress;
-import scala.jdk.javaapi.CollectionConverters;
 
 /** Converts Pekko's member types to the corresponding types of this module. */
 final class MemberConverter {
@@ -22,30 +18,13 @@ final class MemberConverter {
     return id(member.uniqueAddress());
   }
 
-  private static NodeId id(UniqueAddress node) {
+  static NodeId id(UniqueAddress node) {
     return new NodeId(hostPort(node.address()), node.longUid());
   }
 
   /** Formats the address as {@code host:port}, the format of {@link NodeId#address}. */
   static String hostPort(Address address) {
     return address.getHost().orElse("") + ":" + address.getPort().orElse(0);
-  }
-
-  /**
-   * Returns a map from each unreachable member to the members that marked it as unreachable. {@code
-   * ReachabilityChanged} is internal to Pekko, but no public event carries this information.
-   */
-  static Map<NodeId, Set<NodeId>> unreachableFor(ReachabilityChanged event) {
-    Map<NodeId, Set<NodeId>> observers = new HashMap<>();
-    CollectionConverters.asJava(event.reachability().observersGroupedByUnreachable())
-        .forEach(
-            (subject, observedBy) ->
-                observers.put(
-                    id(subject),
-                    CollectionConverters.asJava(observedBy).stream()
-                        .map(MemberConverter::id)
-                        .collect(Collectors.toUnmodifiableSet())));
-    return observers;
   }
 
   static Member member(org.apache.pekko.cluster.Member member, Instant now) {

@@ -12,18 +12,25 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.Subscription;
-import io.actormesh.membership.formation.CompatibilityExchange;
 import io.actormesh.membership.formation.DuplicateMeshDetector;
+import io.actormesh.membership.formation.Guests;
 import io.actormesh.membership.formation.Joiner;
 import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
+import io.actormesh.membership.formation.MajorityState;
+import io.actormesh.membership.formation.ProbeResponder;
+import io.actormesh.membership.formation.Recovery;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.membership.registry.ReplicatedRegistry;
+import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -46,6 +53,9 @@ import org.apache.pekko.cluster.typed.Leave;
  */
 public final class Membership {
 
+  private static final NonBlockingLogger LOG = NonBlockingLogger.of(Membership.class);
+  private static final Duration VOTER_TIMEOUT = Duration.ofSeconds(2);
+
   private final ActorSystem<?> system;
   private final MembershipSettings settings;
   private final Published<MembershipView> view;
@@ -55,26 +65,68 @@ public final class Membership {
   private final LostConnectionLog lostConnectionLog;
   private final DuplicateMeshDetector duplicateMeshDetector;
   private final KnownMeshKeeper meshKeeper;
+  private final ExitPolicy exitPolicy;
+  private final Guests guests;
+  private final MajorityState majority;
+  private final Recovery recovery;
 
-  private Membership(
-      ActorSystem<?> system,
-      MembershipSettings settings,
-      Published<MembershipView> view,
-      ReplicatedRegistry registry,
-      ClusterSizeMonitor sizeMonitor,
-      MajorityLease lease,
-      LostConnectionLog lostConnectionLog,
-      DuplicateMeshDetector duplicateMeshDetector,
-      KnownMeshKeeper meshKeeper) {
-    this.meshKeeper = meshKeeper;
-    this.duplicateMeshDetector = duplicateMeshDetector;
-    this.lostConnectionLog = lostConnectionLog;
-    this.sizeMonitor = sizeMonitor;
-    this.lease = lease;
+  private Membership(ActorSystem<?> system, NodeDescriptor self, MembershipSettings settings) {
     this.system = system;
     this.settings = settings;
-    this.view = view;
-    this.registry = registry;
+    NodeId id = self.id();
+    Timers timers = Timers.of(system);
+    Config cluster = system.settings().config().getConfig("pekko.cluster");
+    Config resolver = cluster.getConfig("split-brain-resolver");
+    int monitors = cluster.getInt("failure-detector.monitored-by-nr-of-members");
+    view = new Published<>(MembershipView.empty(id, monitors), MembershipView::version);
+    guests = new Guests(view.get(), timers, settings.clock());
+    registry =
+        ReplicatedRegistry.start(
+            system,
+            NodeEntry.starting(self),
+            settings.registry(),
+            settings.clock(),
+            settings.callbacks());
+    exitPolicy = new ExitPolicy(system);
+    lease =
+        LeaseActor.start(
+            system,
+            id,
+            Majority.of(resolver),
+            LeaseTerms.of(system.settings().config()),
+            settings.clock(),
+            member -> registry.snapshot().isStarting(member),
+            exitPolicy);
+    exitPolicy.watch(() -> registry.snapshot().isStarting(id), lease::isConfirmed);
+    meshKeeper =
+        KnownMeshKeeper.start(
+            system,
+            settings.directory().map(KnownMeshFile::new),
+            view::get,
+            registry::snapshot,
+            lease::isEstablished,
+            settings.clock());
+    majority = new MajorityState(lease, guests, meshKeeper, view::get, registry::snapshot, timers);
+    ProbeResponder.start(system, self.name(), majority);
+    // The registry subscribes first, so that it is notified of a membership change before any other
+    // listener.
+    guests.peers().subscribe(registry::onMembersChanged);
+    view.subscribe(guests::onView);
+    sizeMonitor =
+        new ClusterSizeMonitor(
+            resolver.getDuration("stable-after"),
+            cluster.getDuration("failure-detector.acceptable-heartbeat-pause"));
+    view.subscribe(sizeMonitor);
+    system.systemActorOf(
+        ViewTracker.create(view, settings.clock()),
+        "actormesh-members",
+        DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    lostConnectionLog = new LostConnectionLog(meshKeeper::names, lease::isStarved);
+    view.subscribe(lostConnectionLog);
+    view.subscribe(meshKeeper::onChange);
+    registry.subscribe(meshKeeper::onChange);
+    duplicateMeshDetector = DuplicateMeshDetector.start(system, view::get, settings.formation());
+    recovery = Recovery.start(system, majority, duplicateMeshDetector::lastListed);
   }
 
   /**
@@ -103,67 +155,7 @@ public final class Membership {
               + ".",
           "Create the descriptor with the ID returned by Membership.nodeId(system).");
     }
-    int monitors =
-        system
-            .settings()
-            .config()
-            .getInt("pekko.cluster.failure-detector.monitored-by-nr-of-members");
-    Published<MembershipView> view =
-        new Published<>(MembershipView.empty(id, monitors), MembershipView::version);
-    ReplicatedRegistry registry =
-        ReplicatedRegistry.start(
-            system,
-            NodeEntry.starting(self),
-            settings.registry(),
-            settings.clock(),
-            settings.callbacks());
-    KnownMeshKeeper meshKeeper =
-        KnownMeshKeeper.start(
-            system,
-            settings.directory().map(KnownMeshFile::new),
-            view::get,
-            registry::snapshot,
-            settings.clock());
-    Config config = system.settings().config();
-    Config resolver = config.getConfig("pekko.cluster.split-brain-resolver");
-    Majority majority = Majority.of(resolver);
-    MajorityLease lease =
-        LeaseActor.start(
-            system,
-            id,
-            majority,
-            LeaseTerms.of(config),
-            settings.clock(),
-            member -> registry.snapshot().isStarting(member));
-    CompatibilityExchange.startResponder(system, self.name(), lease::confirmEarlierRelease);
-    // The registry subscribes first, so that it is notified of a membership change before any other
-    // listener.
-    view.subscribe(registry::onMembersChanged);
-    Duration pause =
-        config.getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause");
-    Duration resolverStableAfter = resolver.getDuration("stable-after");
-    ClusterSizeMonitor sizeMonitor = new ClusterSizeMonitor(resolverStableAfter, pause);
-    view.subscribe(sizeMonitor);
-    system.systemActorOf(
-        ViewTracker.create(view, settings.clock()),
-        "actormesh-members",
-        DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
-    LostConnectionLog lostConnectionLog = new LostConnectionLog(meshKeeper::names);
-    view.subscribe(lostConnectionLog);
-    view.subscribe(meshKeeper::onChange);
-    registry.subscribe(meshKeeper::onChange);
-    DuplicateMeshDetector duplicateMeshDetector =
-        DuplicateMeshDetector.start(system, view::get, settings.formation());
-    return new Membership(
-        system,
-        settings,
-        view,
-        registry,
-        sizeMonitor,
-        lease,
-        lostConnectionLog,
-        duplicateMeshDetector,
-        meshKeeper);
+    return new Membership(system, self, settings);
   }
 
   /** Returns the ID of the local node. */
@@ -201,6 +193,101 @@ public final class Membership {
             meshKeeper.warning().stream())
         .flatMap(warnings -> warnings)
         .toList();
+  }
+
+  /** Returns whether this node has lost its majority, waits for one to join, or was removed. */
+  public boolean lacksMajority() {
+    return majority.lacksMajority();
+  }
+
+  /** Returns the cause as a sentence if this node {@linkplain #lacksMajority lacks a majority}. */
+  public Optional<String> missingMajority() {
+    return majority.describe();
+  }
+
+  /** Returns whether neither its settings nor its application make this node exit in a minority. */
+  public boolean servesWithoutMajority() {
+    return exitPolicy.reasonToExit().isEmpty();
+  }
+
+  /**
+   * Returns a stage that completes once this node lacks a majority, may serve without one, and has
+   * the registry entries of its reachable peers.
+   */
+  public CompletionStage<Void> whenServingWithoutMajority() {
+    return recovery
+        .whenMajorityMissing()
+        .thenCompose(
+            missing ->
+                servesWithoutMajority() ? awaitEntriesOfGuests() : new CompletableFuture<>());
+  }
+
+  /** Has no timeout, because a guest may have access rules that this node must read. */
+  private CompletionStage<Void> awaitEntriesOfGuests() {
+    return registry
+        .awaitAllEntries()
+        .thenCompose(
+            waited ->
+                peers().members().stream()
+                        .filter(peer -> peer.reachable() && view().member(peer.id()).isEmpty())
+                        .allMatch(guest -> registry.snapshot().entry(guest.id()).isPresent())
+                    ? CompletableFuture.completedFuture(null)
+                    : awaitEntriesOfGuests());
+  }
+
+  /** Returns the nodes with which this node exchanges calls: the members and the {@link Guests}. */
+  public MembershipView peers() {
+    return guests.peers().get();
+  }
+
+  /** Returns the number of members of the current mesh, or of the mesh that this node waits for. */
+  public int knownSize() {
+    return Math.max(view().members().size(), recovery.largestKnownMesh());
+  }
+
+  /** Declares nodes permanently lost; see {@link Recovery#declareLost}. */
+  public CompletionStage<List<String>> declareLost(Set<String> namesOrAddresses, boolean dryRun) {
+    return recovery.declareLost(namesOrAddresses, dryRun);
+  }
+
+  /** Returns whether a node serves calls, either with a majority or as a new process. */
+  public CompletionStage<Boolean> isBack(NodeId node) {
+    return recovery.isBack(node);
+  }
+
+  /**
+   * Waits until the mesh does not need this node's vote to remove a failed member. Returns false if
+   * it still does after the timeout, or immediately if there is no majority.
+   */
+  public CompletionStage<Boolean> whenVoteIsSpare(Duration timeout) {
+    return view().selfMember().isEmpty()
+        ? CompletableFuture.completedFuture(true)
+        : lease
+            .whenVoteIsSpare(timeout)
+            .thenApplyAsync(
+                spare -> spare,
+                system
+                    .dispatchers()
+                    .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+  }
+
+  /**
+   * Ends this node's probation. The stage completes once the mesh can rely on its vote, or after 2
+   * s if a member is slow or the node has no majority.
+   */
+  public CompletionStage<?> becomeVoter() {
+    return Timers.of(system)
+        .completeOnTimeout(
+            lease.onReady().toCompletableFuture(),
+            null,
+            lacksMajority() ? Duration.ZERO : VOTER_TIMEOUT)
+        .thenRunAsync(() -> {}, settings.callbacks());
+  }
+
+  /** Stops as a crashed member does, so that this node counts for a majority after its restart. */
+  public void stopWithoutLeaving() {
+    LOG.info("This node stops without leaving the cluster, because the mesh needs its vote");
+    ClusterEnvironment.stopWithoutLeaving(system);
   }
 
   /** Returns the registry of nodes and services. */

@@ -14,8 +14,14 @@ import java.util.TreeSet;
  * @param quorumSize the number of members in a quorum, used only by {@code static-quorum}. The
  *     cluster must never have more than {@code 2 * quorumSize - 1} members
  * @param auto whether {@code stableAfter} is the profile's default, which must suit every mesh size
+ * @param withoutMajority what this node does on the losing side
  */
-public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, boolean auto) {
+public record SplitBrain(
+    String strategy,
+    Duration stableAfter,
+    int quorumSize,
+    boolean auto,
+    WithoutMajority withoutMajority) {
 
   /** The strategy in which the larger side survives. */
   public static final String KEEP_MAJORITY = Majority.KEEP_MAJORITY;
@@ -90,6 +96,6 @@ public record SplitBrain(String strategy, Duration stableAfter, int quorumSize, 
 
   /** Returns settings in which the larger side survives, with the given {@code stable-after}. */
   public static SplitBrain keepMajority(Duration stableAfter) {
-    return new SplitBrain(KEEP_MAJORITY, stableAfter, 0, false);
+    return new SplitBrain(KEEP_MAJORITY, stableAfter, 0, false, WithoutMajority.AUTO);
   }
 }

@@ -1,21 +1,14 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
-import org.apache.pekko.cluster.Member;
-import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.typed.Cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CompatibilityExchange {
 
-  private static final String NAME = "actormesh-introductions";
+  static final String NAME = "actormesh-introductions";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final ActorSystem<?> system;
@@ -36,74 +29,6 @@ public final class CompatibilityExchange {
   public CompatibilityExchange(ActorSystem<?> system) {
     this.system = system;
     this.peers = new PeerActors<>(system, NAME);
-  }
-
-  /**
-   * Starts the actor that replies to other nodes. Call this method once per actor system.
-   *
-   * @param name the name of this node
-   * @param confirmer decides whether to confirm the lease of a member of an earlier release
-   */
-  public static void startResponder(
-      ActorSystem<?> system, String name, Function<NodeId, CompletionStage<Boolean>> confirmer) {
-    Map<String, String> settings = CommonSettings.of(system.settings().config());
-    Cluster cluster = Cluster.get(system);
-    FormationDecider decider = FormationDecider.of(system);
-    decider.setName(name);
-    var unused =
-        PeerActors.<Introductions.Who>serve(
-            system,
-            NAME,
-            request -> {
-              NodeId member = request.member();
-              if (member != null) {
-                var unusedReply =
-                    confirmer
-                        .apply(member)
-                        .thenApply(Introductions.Introduced::membershipConfirmation)
-                        .thenAccept(request.replyTo()::tell);
-                return;
-              }
-              String candidate = request.candidate();
-              boolean joined = isMember(cluster);
-              request
-                  .replyTo()
-                  .tell(
-                      new Introductions.Introduced(
-                          settings,
-                          joined,
-                          joined ? name : decider.memberName(),
-                          decider.knownMesh(),
-                          candidate != null && decider.promise(candidate),
-                          members(cluster),
-                          null,
-                          joined ? decider.clusterId() : decider.remembered().id(),
-                          unavailableMembers(cluster),
-                          request.padding()));
-            });
-  }
-
-  private static List<String> members(Cluster cluster) {
-    return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-        .map(member -> HostPort.of(member.address()).toString())
-        .toList();
-  }
-
-  private static List<String> unavailableMembers(Cluster cluster) {
-    CurrentClusterState state = cluster.state();
-    Set<Member> unreachable = state.getUnreachable();
-    return StreamSupport.stream(state.getMembers().spliterator(), false)
-        .filter(
-            member ->
-                unreachable.contains(member)
-                    || member.status().equals(MemberStatus.exiting())
-                    || member.status().equals(MemberStatus.down()))
-        .map(member -> HostPort.of(member.address()).toString())
-        .toList();
-  }
-
-  private static boolean isMember(Cluster cluster) {
-    return !cluster.selfMember().status().equals(MemberStatus.removed());
   }
 
   /**
@@ -126,10 +51,36 @@ public final class CompatibilityExchange {
   /** Requests the state of the given node. Fails if no reply arrives within the timeout. */
   CompletionStage<Introductions.Introduced> ask(
       Address node, @Nullable String candidate, @Nullable String padding, Duration timeout) {
+    FormationDecider decider = FormationDecider.of(system);
+    MajorityState state = decider.state();
+    MembershipView view = state.view();
+    String address = HostPort.of(node).toString();
+    boolean guest = state.guests.contains(address);
+    boolean recovers = view.selfMember().isPresent();
     return peers
-        .at(HostPort.of(node).toString())
-        .ask(
-            replyTo -> new Introductions.Who(replyTo, candidate, null, 0, false, padding), timeout);
+        .at(address)
+        .<Introductions.Introduced>ask(
+            replyTo ->
+                new Introductions.Who(
+                    replyTo,
+                    candidate,
+                    null,
+                    0,
+                    false,
+                    padding,
+                    view.self(),
+                    guest,
+                    recovers,
+                    recovers ? decider.name() : decider.memberName()),
+            timeout)
+        .thenApply(
+            reply -> {
+              Presence presence = reply.presence();
+              if (guest && presence != null) {
+                state.guests.onHeard(presence.id(), false);
+              }
+              return reply;
+            });
   }
 
   /**
@@ -138,7 +89,10 @@ public final class CompatibilityExchange {
    */
   public CompletionStage<Boolean> confirmsMembership(Address node, NodeId self, long holdMillis) {
     return send(
-            node, replyTo -> new Introductions.Who(replyTo, null, self, holdMillis, false, null))
+            node,
+            replyTo ->
+                new Introductions.Who(
+                    replyTo, null, self, holdMillis, false, null, null, false, false, null))
         .thenApply(reply -> reply.vouches() == null || reply.vouches());
   }
 

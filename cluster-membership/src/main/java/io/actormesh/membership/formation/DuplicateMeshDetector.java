@@ -48,6 +48,7 @@ public final class DuplicateMeshDetector {
   private final Set<String> formerMembers = new LinkedHashSet<>();
   private Set<String> members = Set.of();
   private int consecutiveDetections;
+  private volatile Collection<String> lastListed = List.of();
   private volatile List<String> warnings = List.of();
 
   private DuplicateMeshDetector(
@@ -84,6 +85,11 @@ public final class DuplicateMeshDetector {
     return warnings;
   }
 
+  /** Returns the addresses of the seed nodes or the discovered nodes at the last check. */
+  public Collection<String> lastListed() {
+    return lastListed;
+  }
+
   private Supplier<CompletionStage<Collection<String>>> listed(FormationMethod method) {
     if (method instanceof DiscoveredNodes nodes) {
       DiscoveredAddresses source = new DiscoveredAddresses(system, nodes);
@@ -99,11 +105,12 @@ public final class DuplicateMeshDetector {
   }
 
   /**
-   * Returns whether this node is the first member in node ID order. Only that member queries
-   * service discovery, to limit the load on the discovery source.
+   * Returns whether this node is the first reachable member in node ID order. Only that member
+   * queries service discovery, to limit the load on the discovery source.
    */
   private boolean isFirstMember() {
     return view.get().members().stream()
+        .filter(member -> member.reachable() || member.id().equals(view.get().self()))
         .findFirst()
         .filter(member -> member.id().equals(view.get().self()))
         .isPresent();
@@ -142,6 +149,7 @@ public final class DuplicateMeshDetector {
   }
 
   private synchronized List<String> nonMembers(Collection<String> found) {
+    lastListed = List.copyOf(found);
     Set<String> currentMembers = new TreeSet<>();
     view.get().members().forEach(member -> currentMembers.add(member.id().address()));
     members.stream().filter(node -> !currentMembers.contains(node)).forEach(formerMembers::add);
@@ -176,7 +184,11 @@ public final class DuplicateMeshDetector {
    * include this node, or an empty list otherwise.
    */
   private List<String> otherMeshMembers(String node, Introduced reply) {
-    boolean member = Boolean.TRUE.equals(reply.member());
+    // A mesh without a majority runs no singletons, and ends when it meets the other one.
+    boolean member =
+        Boolean.TRUE.equals(reply.member())
+            && reply.toProbeResult(true).admitsJoins()
+            && !FormationDecider.of(system).state().lacksMajority();
     List<String> mesh = reply.mesh() == null ? List.of(node) : reply.mesh();
     boolean other =
         member

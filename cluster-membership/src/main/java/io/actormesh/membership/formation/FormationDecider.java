@@ -1,5 +1,7 @@
 package io.actormesh.membership.formation;
 
+import static java.util.Objects.requireNonNull;
+
 import com.typesafe.config.Config;
 import io.actormesh.membership.formation.FormationRule.Verdict;
 import io.actormesh.membership.formation.ProbeResult.NodeStatus;
@@ -8,6 +10,7 @@ import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,6 +74,8 @@ final class FormationDecider implements Extension {
   private volatile String name = "";
   private volatile String clusterId = "";
   private volatile @Nullable FormationRule rule;
+  private volatile @Nullable MajorityState state;
+  private volatile long evaluatedAt;
   private volatile Verdict.Wait lastWait = new Verdict.Wait("", false);
   private Map<String, ProbeResult> lastResults = Map.of();
   private final Set<String> loggedForeignNodes = new HashSet<>();
@@ -115,8 +120,30 @@ final class FormationDecider implements Extension {
     return remembered.mesh();
   }
 
-  void setName(String nodeName) {
+  /** Provides the parts that are created after this extension. Call this before the first probe. */
+  void attach(String nodeName, MajorityState majorityState) {
     name = nodeName;
+    state = majorityState;
+  }
+
+  MajorityState state() {
+    return requireNonNull(state);
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** Returns whether this node waits for a majority, and has looked for one within the time. */
+  boolean awaitsMajority(Duration within) {
+    return state().lacksMajority() && nowMillis() - evaluatedAt < within.toMillis();
+  }
+
+  /**
+   * Returns whether a round of probes has been processed, and waits for one that is in progress.
+   */
+  synchronized boolean hasProbed() {
+    return !lastResults.isEmpty();
   }
 
   /** Returns the name that this node has in the saved member lists of the previous cluster. */
@@ -163,6 +190,10 @@ final class FormationDecider implements Extension {
             majority.isCountBased() ? terms.longestHold() : 0);
     rule = new FormationRule(majority, formsNew, lost, SHUTDOWN_MARGIN.plusMillis(stopMillis));
     stableSince = nowMillis();
+    state().lost.addAll(lost);
+    if (knownMesh().hasVoter(remembered.self())) {
+      var unused = state().lease.onReady();
+    }
   }
 
   /**
@@ -187,6 +218,7 @@ final class FormationDecider implements Extension {
    * has reached every member. Calls must not overlap.
    */
   CompletionStage<Verdict> evaluate(FormationCandidates candidates) {
+    evaluatedAt = nowMillis();
     if (joinCheck.hasFoundMesh()) {
       return checkMembers();
     }
@@ -202,10 +234,34 @@ final class FormationDecider implements Extension {
                     : CompletableFuture.completedFuture(verdict));
   }
 
+  /** Probes the listed nodes, the members and the guests, without drawing a conclusion. */
+  CompletionStage<Map<String, ProbeResult>> probeForRecovery(
+      Collection<String> listed, boolean requestsPledges) {
+    FormationCandidates candidates =
+        new FormationCandidates(List.copyOf(listed), List.of(), true, "", Duration.ZERO);
+    return probeAll(candidates, requestsPledges)
+        .thenApply(received -> recordRound(received, candidates));
+  }
+
+  private synchronized Map<String, ProbeResult> recordRound(
+      Map<String, ProbeResult> received, FormationCandidates candidates) {
+    lastResults = hideForeignNodes(received, candidates);
+    state().onRound(lastResults);
+    return lastResults;
+  }
+
   private CompletionStage<Verdict> checkMembers() {
     return joinCheck
         .poll()
-        .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : new Verdict.Join(contacts));
+        .thenApply(contacts -> contacts.isEmpty() ? CHECKING_MEMBERS : joinThrough(contacts));
+  }
+
+  /** Waits for the vote on a former process at this address, which a join would bypass. */
+  private Verdict joinThrough(List<String> contacts) {
+    return joinCheck.replacesMember()
+            && Majority.of(cluster.getConfig("split-brain-resolver")).isCountBased()
+        ? CHECKING_MEMBERS
+        : new Verdict.Join(contacts);
   }
 
   private CompletionStage<Verdict> applyRule(FormationCandidates candidates) {
@@ -243,14 +299,16 @@ final class FormationDecider implements Extension {
   }
 
   private ProbeResult ownResult(boolean promised) {
+    boolean joined = state().view().selfMember().isPresent();
     return new ProbeResult(
-        NodeStatus.UNJOINED,
-        memberName(),
-        knownMesh(),
+        joined ? NodeStatus.MEMBER : NodeStatus.UNJOINED,
+        joined ? name : memberName(),
+        state().keeper.current(),
         promised,
         List.of(),
         List.of(),
-        remembered.id());
+        joined && !clusterId.isEmpty() ? clusterId : remembered.id(),
+        state().presence());
   }
 
   /** Probes a node for one round. A reply that is too late for the round still starts the join. */
@@ -265,7 +323,7 @@ final class FormationDecider implements Extension {
 
   private synchronized void onResult(
       String node, ProbeResult result, FormationCandidates candidates) {
-    if (result.status() == NodeStatus.MEMBER) {
+    if (result.admitsJoins() && state().view().selfMember().isEmpty()) {
       Map<String, ProbeResult> results = new HashMap<>(lastResults);
       results.put(HostPort.of(self).toString(), ownResult(false));
       results.put(node, result);
@@ -278,13 +336,17 @@ final class FormationDecider implements Extension {
   private Map<String, ProbeResult> hideForeignNodes(
       Map<String, ProbeResult> results, FormationCandidates candidates) {
     Set<String> trusted = new HashSet<>(candidates.nodes());
+    trusted.addAll(state().guests.addresses());
     trusted.add(HostPort.of(self).toString());
     return ForeignNodes.hide(results, trusted);
   }
 
   private synchronized Set<String> nodesToProbe(FormationCandidates candidates) {
     Set<String> nodes = new HashSet<>(candidates.nodes());
-    Stream.concat(Stream.of(knownMesh()), lastResults.values().stream().map(ProbeResult::known))
+    nodes.addAll(state().guests.addresses());
+    Stream.concat(
+            Stream.of(state().keeper.current()),
+            lastResults.values().stream().map(ProbeResult::known))
         .flatMap(KnownMesh::addresses)
         .forEach(nodes::add);
     return nodes;
@@ -340,6 +402,8 @@ final class FormationDecider implements Extension {
               true);
     }
     recordVerdict(verdict);
+    state().onVerdict(verdict);
+    state().onRound(results);
     return verdict;
   }
 

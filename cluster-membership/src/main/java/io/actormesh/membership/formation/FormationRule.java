@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * be running without this node's knowledge.
  *
  * <ol>
- *   <li>If a reachable node belongs to a mesh, this node joins that mesh.
+ *   <li>If a reachable node belongs to a mesh, this node joins that mesh, but only once the mesh
+ *       has a majority. A minority may be obsolete, and must not grow into a second mesh.
  *   <li>Nodes that were still members when they stopped form a new mesh only if they are a majority
  *       of the previous mesh, because the other members cannot keep that mesh running without them.
  *       A node that failed to save its member list does not count.
@@ -91,13 +93,18 @@ final class FormationRule {
             .sorted()
             .toList();
     if (!members.isEmpty()) {
-      return new Verdict.Join(members);
+      return joinOrWait(members, nodes);
     }
+    Set<String> allLost =
+        Stream.concat(lost.stream(), KnownMeshes.declaredLost(nodes)).collect(Collectors.toSet());
+    KnownMeshes known =
+        new KnownMeshes(nodes, allLost, node -> node.status() == NodeStatus.UNJOINED);
     if (!formsNew) {
-      return waitBecause("no existing mesh is reachable, and actormesh.discovery.forms-new is off");
+      return new Verdict.Wait(
+          "no existing mesh is reachable, and actormesh.discovery.forms-new is off",
+          known.anyCrashed());
     }
-    KnownMeshes known = new KnownMeshes(nodes, lost);
-    List<String> unaccountedFor = unaccountedFor(candidates, known, nodes);
+    List<String> unaccountedFor = unaccountedFor(candidates, known, nodes, allLost);
     if (known.anyCrashed()) {
       if (!known.hasQuorum(majority)) {
         return new Verdict.Wait(
@@ -117,6 +124,18 @@ final class FormationRule {
       return waitBecause(candidates.incompleteReason());
     }
     return decideByPrecedence(self, candidates, order(candidates, known), nodes, stableFor);
+  }
+
+  private static Verdict joinOrWait(List<String> members, Map<String, ProbeResult> nodes) {
+    if (nodes.values().stream().anyMatch(ProbeResult::admitsJoins)) {
+      return new Verdict.Join(members);
+    }
+    boolean lasting =
+        nodes.values().stream()
+            .filter(node -> node.status() == NodeStatus.MEMBER)
+            .map(ProbeResult::presence)
+            .anyMatch(presence -> presence != null && presence.lacksMajority());
+    return new Verdict.Wait("the mesh of " + members + " has no majority", lasting);
   }
 
   private static Verdict decideByPrecedence(
@@ -162,8 +181,11 @@ final class FormationRule {
   }
 
   /** Returns the nodes whose state is unknown and that could therefore belong to a mesh. */
-  private List<String> unaccountedFor(
-      FormationCandidates candidates, KnownMeshes known, Map<String, ProbeResult> nodes) {
+  private static List<String> unaccountedFor(
+      FormationCandidates candidates,
+      KnownMeshes known,
+      Map<String, ProbeResult> nodes,
+      Set<String> lost) {
     return Stream.concat(
             Stream.concat(candidates.nodes().stream(), known.missingAddresses())
                 .filter(

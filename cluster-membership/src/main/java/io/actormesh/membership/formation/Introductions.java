@@ -27,6 +27,11 @@ final class Introductions {
    * @param witness whether a recipient of an earlier release should check the member after that
    * @param padding filler that makes the request larger than a network packet, or null. The reply
    *     repeats it, except from an older release
+   * @param from the sender, or null if it runs Preview 5 or earlier
+   * @param guest whether the sender has the recipient as a {@linkplain Guests guest}
+   * @param recovers whether the candidate is a member that wants to recover its running mesh, and
+   *     needs a saved pledge
+   * @param name the name of the sender
    */
   record Who(
       ActorRef<Introduced> replyTo,
@@ -34,7 +39,11 @@ final class Introductions {
       @Nullable NodeId member,
       long holdMillis,
       boolean witness,
-      @Nullable String padding)
+      @Nullable String padding,
+      @Nullable NodeId from,
+      boolean guest,
+      boolean recovers,
+      @Nullable String name)
       implements Message {}
 
   /**
@@ -61,15 +70,17 @@ final class Introductions {
       @Nullable Boolean vouches,
       @Nullable String clusterId,
       @Nullable List<String> unavailable,
-      @Nullable String padding)
+      @Nullable String padding,
+      @Nullable Presence presence)
       implements Message {
 
     static Introduced membershipConfirmation(boolean vouches) {
-      return new Introduced(Map.of(), null, null, null, null, null, vouches, null, null, null);
+      return new Introduced(
+          Map.of(), null, null, null, null, null, vouches, null, null, null, null);
     }
 
     /** Converts this reply to a probe result. */
-    ProbeResult toProbeResult() {
+    ProbeResult toProbeResult(boolean compatible) {
       boolean joined = member == null || member;
       return new ProbeResult(
           joined ? ProbeResult.NodeStatus.MEMBER : ProbeResult.NodeStatus.UNJOINED,
@@ -78,7 +89,8 @@ final class Introductions {
           promised == null || promised,
           joined && mesh != null ? mesh : List.of(),
           Objects.requireNonNullElse(unavailable, List.of()),
-          Objects.requireNonNullElse(clusterId, ""));
+          Objects.requireNonNullElse(clusterId, ""),
+          compatible ? presence : null);
     }
   }
 }

@@ -58,6 +58,7 @@ final class JoinCheck {
   private Map<String, String> names = Map.of();
   private CompletableFuture<Void> found = new CompletableFuture<>();
   private CompletableFuture<Boolean> passed = new CompletableFuture<>();
+  private boolean replacesMember;
   private long nextRefreshMillis;
   private long progressMillis;
   private String loggedProblem = "";
@@ -73,6 +74,11 @@ final class JoinCheck {
     return !sources.isEmpty();
   }
 
+  /** Returns whether the mesh has yet to remove a former process at this node's address. */
+  synchronized boolean replacesMember() {
+    return replacesMember;
+  }
+
   /** Returns a stage that completes once a mesh is found. It replaces the previous stage. */
   synchronized CompletionStage<Void> whenMeshFound() {
     found = hasFoundMesh() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
@@ -81,8 +87,10 @@ final class JoinCheck {
 
   /** Records the result of probing a node of this cluster, and probes any new members. */
   synchronized void onResult(String node, ProbeResult result) {
-    if (result.status() == NodeStatus.MEMBER) {
+    if (result.admitsJoins()) {
       onMember(node, result);
+    } else if (result.status() == NodeStatus.MEMBER) {
+      sources.remove(node);
     } else if (result.status() != NodeStatus.UNRESPONSIVE && sources.contains(node)) {
       // The whole mesh may have stopped, so the search for a mesh starts again.
       sources.clear();
@@ -102,6 +110,7 @@ final class JoinCheck {
     // A node of Preview 1 reports no member list.
     if (!result.members().isEmpty()) {
       required = result.reachableMembers().stream().filter(other -> !other.equals(self)).toList();
+      replacesMember = result.hasMemberAt(self);
       names = result.known().members();
     }
     probeUnreached();

@@ -99,8 +99,8 @@ final class JoinDiagnosis {
     return "This node is waiting for its previous mesh and will not form a new mesh: "
         + reason
         + ". It will join as soon as those nodes are reachable. Restore network connectivity to"
-        + " them or, if they are permanently lost, list them in actormesh.discovery.lost-nodes and"
-        + " restart this node.";
+        + " them or, if they are permanently lost, declare them with meshctl lost, or list them in"
+        + " actormesh.discovery.lost-nodes and restart this node.";
   }
 
   /** Returns the reason why the former members that are present cannot form a new mesh. */

@@ -220,7 +220,12 @@ public final class Joiner {
     boolean admitted = view.get().selfMember().isPresent();
     List<String> unreached = admitted ? List.of() : decider.joinCheck().unreachedNames();
     FormationRule.Verdict.Wait waiting = decider.lastWait();
-    if (!admitted && (unreached.isEmpty() ? waiting.meshMayExist() : decider.isRejoining())) {
+    if (decider.state().lacksMajority()
+        && (admitted || decider.awaitsMajority(settings.joinTimeout()))) {
+      // The node may be serving calls, and has already reported why it waits.
+      scheduleTimeout(settings.joinTimeout());
+    } else if (!admitted
+        && (unreached.isEmpty() ? waiting.meshMayExist() : decider.isRejoining())) {
       // A former member keeps waiting instead of shutting down. A restart would not help, and would
       // only delay the join once the other nodes are reachable again.
       LOG.error(

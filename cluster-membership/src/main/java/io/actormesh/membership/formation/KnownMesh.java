@@ -3,6 +3,8 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -20,11 +22,17 @@ import java.util.stream.Stream;
  * @param members the names of the members that could keep the mesh running, by cluster address
  * @param outdated whether the node may have failed to save a later change. Older releases ignore
  *     this field
- * @param pending the addresses of the nodes that were joining, leaving or being removed. The mesh
- *     may have continued with or without each of them. Older releases ignore this field
+ * @param pending the addresses of the nodes that were joining, starting, leaving or being removed.
+ *     The mesh may have continued with or without each of them. Older releases ignore this field
+ * @param pledges the names of the nodes, by address, that this node has since allowed to continue
+ *     the mesh with its vote. Older releases ignore this field
  */
 public record KnownMesh(
-    long changedAt, Map<String, String> members, boolean outdated, Set<String> pending) {
+    long changedAt,
+    Map<String, String> members,
+    boolean outdated,
+    Set<String> pending,
+    Map<String, String> pledges) {
 
   /** The value for a node that has no known mesh. */
   static final KnownMesh NONE = new KnownMesh(0, Map.of());
@@ -33,11 +41,12 @@ public record KnownMesh(
     members = Map.copyOf(members);
     // The list of an older release has no such field.
     pending = Set.copyOf(Objects.requireNonNullElse(pending, Set.of()));
+    pledges = Map.copyOf(Objects.requireNonNullElse(pledges, Map.of()));
   }
 
   /** Creates a list that is up to date. */
   public KnownMesh(long changedAt, Map<String, String> members) {
-    this(changedAt, members, false, Set.of());
+    this(changedAt, members, false, Set.of(), Map.of());
   }
 
   boolean isEmpty() {
@@ -46,19 +55,39 @@ public record KnownMesh(
 
   /** Returns a copy that is marked as possibly outdated. */
   KnownMesh asOutdated() {
-    return new KnownMesh(changedAt, members, true, pending);
+    return new KnownMesh(changedAt, members, true, pending, pledges);
   }
 
-  /** Returns a copy that marks each member of the view as pending if it is new or not up. */
-  KnownMesh withChangesOf(MembershipView view) {
+  /**
+   * Returns a copy that marks each member of the view as pending if it is new, not up or not
+   * established.
+   */
+  KnownMesh withChangesOf(MembershipView view, Predicate<NodeId> established) {
     Set<String> changing = new HashSet<>(pending);
     for (Member member : view.members()) {
       String address = member.id().address();
-      if (member.status() != MemberStatus.UP || !members.containsKey(address)) {
+      if (member.status() != MemberStatus.UP
+          || !members.containsKey(address)
+          || !established.test(member.id())) {
         changing.add(address);
       }
     }
-    return new KnownMesh(changedAt, members, outdated, changing);
+    return new KnownMesh(changedAt, members, outdated, changing, pledges);
+  }
+
+  KnownMesh withPledge(String address, String name) {
+    Map<String, String> all = new HashMap<>(pledges);
+    all.put(address, name);
+    return withPledges(all);
+  }
+
+  KnownMesh withPledges(Map<String, String> all) {
+    return new KnownMesh(changedAt, members, outdated, pending, all);
+  }
+
+  /** Returns whether the list names the address as that of an established member. */
+  boolean hasVoter(String address) {
+    return members.containsKey(address) && !pending.contains(address);
   }
 
   /** Returns the addresses of the members and of the pending nodes. */
@@ -80,6 +109,9 @@ public record KnownMesh(
             .filter(remains)
             .collect(Collectors.toMap(Function.identity(), this::name)),
         outdated,
-        pending.stream().filter(remains).collect(Collectors.toSet()));
+        pending.stream().filter(remains).collect(Collectors.toSet()),
+        pledges.entrySet().stream()
+            .filter(pledge -> !lost.contains(pledge.getKey()) && !lost.contains(pledge.getValue()))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 }

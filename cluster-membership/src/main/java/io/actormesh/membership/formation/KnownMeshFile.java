@@ -53,7 +53,8 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
       Map<String, String> members,
       @Nullable String clusterId,
       @Nullable String self,
-      @Nullable Set<String> pending) {}
+      @Nullable Set<String> pending,
+      @Nullable Map<String, String> pledges) {}
 
   private final Path directory;
 
@@ -92,7 +93,8 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
             content.changedAt(),
             content.members(),
             false,
-            Objects.requireNonNullElse(content.pending(), Set.of())),
+            Objects.requireNonNullElse(content.pending(), Set.of()),
+            Objects.requireNonNullElse(content.pledges(), Map.of())),
         Objects.requireNonNullElse(content.clusterId(), ""),
         Objects.requireNonNullElse(content.self(), ""));
   }
@@ -133,7 +135,8 @@ public final class KnownMeshFile implements KnownMeshSaver.Storage {
             new TreeMap<>(mesh.members()),
             cluster.id(),
             cluster.self(),
-            new TreeSet<>(mesh.pending()));
+            new TreeSet<>(mesh.pending()),
+            new TreeMap<>(mesh.pledges()));
     Path tempFile = Files.createDirectories(directory).resolve(NAME + ".new");
     try (FileChannel file = FileChannel.open(tempFile, CREATE, TRUNCATE_EXISTING, WRITE)) {
       ByteBuffer content = ByteBuffer.wrap(JSON.writeValueAsBytes(saved));

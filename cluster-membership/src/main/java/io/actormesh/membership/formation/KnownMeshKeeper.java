@@ -3,6 +3,7 @@ package io.actormesh.membership.formation;
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -35,9 +37,11 @@ public final class KnownMeshKeeper {
   private final Optional<KnownMeshSaver> saver;
   private final Supplier<MembershipView> view;
   private final Supplier<RegistrySnapshot> registry;
+  private final Predicate<NodeId> established;
   private final InstantSource clock;
   private final ClusterIdAgreement agreement;
   private final AtomicBoolean updateScheduled = new AtomicBoolean();
+  private volatile boolean hasSaved;
   private Map<String, String> lastSeenMembers = Map.of();
 
   private KnownMeshKeeper(
@@ -45,12 +49,14 @@ public final class KnownMeshKeeper {
       Optional<KnownMeshFile> file,
       Supplier<MembershipView> view,
       Supplier<RegistrySnapshot> registry,
+      Predicate<NodeId> established,
       InstantSource clock) {
     this.system = system;
     this.decider = FormationDecider.of(system);
     this.saver = file.map(target -> new KnownMeshSaver(target, Timers.of(system)));
     this.view = view;
     this.registry = registry;
+    this.established = established;
     this.clock = clock;
     this.agreement = new ClusterIdAgreement(system, this::scheduleUpdate);
   }
@@ -65,8 +71,9 @@ public final class KnownMeshKeeper {
       Optional<KnownMeshFile> file,
       Supplier<MembershipView> view,
       Supplier<RegistrySnapshot> registry,
+      Predicate<NodeId> established,
       InstantSource clock) {
-    KnownMeshKeeper keeper = new KnownMeshKeeper(system, file, view, registry, clock);
+    KnownMeshKeeper keeper = new KnownMeshKeeper(system, file, view, registry, established, clock);
     String self = view.get().self().address();
     keeper.saver.ifPresent(
         saver -> saver.start(self, file.orElseThrow().load(), keeper.decider::remember));
@@ -95,10 +102,8 @@ public final class KnownMeshKeeper {
     KnownMesh known = decider.knownMesh();
     // A node that has just joined has no list of this mesh yet.
     KnownMesh mesh =
-        known.members().containsKey(current.self().address())
-            ? known
-            : new KnownMesh(clock.millis(), members(current, registry.get()));
-    save(mesh.withChangesOf(current));
+        hasSaved ? known : new KnownMesh(clock.millis(), members(current, registry.get()));
+    save(mesh.withChangesOf(current, established));
   }
 
   private void scheduleUpdate() {
@@ -118,6 +123,43 @@ public final class KnownMeshKeeper {
   /** Returns the names of the last known members, by cluster address. */
   public Map<String, String> names() {
     return decider.knownMesh().members();
+  }
+
+  /** Returns the list of the current view, which is never outdated, or else the saved list. */
+  KnownMesh current() {
+    MembershipView now = view.get();
+    KnownMesh known = decider.knownMesh();
+    if (now.selfMember().isEmpty()) {
+      return known;
+    }
+    Map<String, String> members = new TreeMap<>();
+    now.members()
+        .forEach(member -> members.put(member.id().address(), name(member, registry.get())));
+    // A node that has just joined has no list of this mesh yet.
+    long changedAt = hasSaved ? known.changedAt() : clock.millis();
+    return new KnownMesh(changedAt, members)
+        .withChangesOf(now, established)
+        .withPledges(openPledges());
+  }
+
+  /**
+   * Records that another node may continue the mesh with this node's vote. Returns true once saved.
+   */
+  synchronized boolean pledge(String address, String name) {
+    RememberedCluster before = decider.remembered();
+    if (before.mesh().outdated()) {
+      return false;
+    }
+    if (before.mesh().isEmpty()) {
+      return true;
+    }
+    store(
+        new RememberedCluster(before.mesh().withPledge(address, name), before.id(), before.self()));
+    return saver.map(KnownMeshSaver::isSaved).orElse(true);
+  }
+
+  boolean canSave() {
+    return !decider.knownMesh().outdated() && warning().isEmpty();
   }
 
   /** Returns a warning with a fix while the members cannot be saved. */
@@ -143,14 +185,28 @@ public final class KnownMeshKeeper {
     boolean sameMembers = members.equals(known.members()) && !known.outdated();
     KnownMesh mesh = new KnownMesh(sameMembers ? known.changedAt() : clock.millis(), members);
     // A node that is not up does not vote, and must not wait for the nodes that leave with it.
-    save(status.get().isUpOrWeaklyUp() ? mesh.withChangesOf(current) : mesh);
+    save(status.get().isUpOrWeaklyUp() ? mesh.withChangesOf(current, established) : mesh);
+    // No event announces the end of a probation.
+    if (status.get().isUpOrWeaklyUp()
+        && !current.members().stream().map(Member::id).allMatch(established)) {
+      scheduleUpdate();
+    }
   }
 
   private void save(KnownMesh mesh) {
     RememberedCluster before = decider.remembered();
     String id = decider.clusterId().isEmpty() ? before.id() : decider.clusterId();
-    RememberedCluster now = new RememberedCluster(mesh, id, view.get().self().address());
-    if (!now.equals(before)) {
+    store(new RememberedCluster(mesh.withPledges(openPledges()), id, view.get().self().address()));
+    hasSaved = true;
+  }
+
+  /** Keeps the pledges until this node votes itself, and no longer for its former process. */
+  private Map<String, String> openPledges() {
+    return established.test(view.get().self()) ? Map.of() : decider.knownMesh().pledges();
+  }
+
+  private void store(RememberedCluster now) {
+    if (!now.equals(decider.remembered())) {
       // The saver comes first, so that it does not report the stored list after this newer one.
       saver.ifPresent(target -> target.save(now));
       decider.remember(now);
@@ -165,15 +221,19 @@ public final class KnownMeshKeeper {
    * Returns the names of the members that are up or weakly up, by address. A leaving node therefore
    * records the mesh without itself.
    */
-  private static Map<String, String> members(MembershipView view, RegistrySnapshot registry) {
+  private Map<String, String> members(MembershipView view, RegistrySnapshot registry) {
     Map<String, String> members = new TreeMap<>();
     view.members().stream()
         .filter(member -> member.status().isUpOrWeaklyUp())
-        .forEach(
-            member ->
-                members.put(
-                    member.id().address(),
-                    registry.entry(member.id()).map(entry -> entry.node().name()).orElse("")));
+        .forEach(member -> members.put(member.id().address(), name(member, registry)));
     return members;
+  }
+
+  /** Falls back to the saved name, because a guest hides the member that had its address. */
+  private String name(Member member, RegistrySnapshot registry) {
+    return registry
+        .entry(member.id())
+        .map(entry -> entry.node().name())
+        .orElse(decider.knownMesh().name(member.id().address()));
   }
 }

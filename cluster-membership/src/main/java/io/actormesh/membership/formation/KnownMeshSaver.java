@@ -125,6 +125,11 @@ final class KnownMeshSaver {
                 + " directory.");
   }
 
+  /** Returns whether the latest list is on the disk. */
+  synchronized boolean isSaved() {
+    return saved.equals(latest);
+  }
+
   private synchronized RememberedCluster latest() {
     return latest;
   }

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +17,9 @@ import java.util.stream.Stream;
  * <p>A quorum is safe because the previous mesh cannot have changed without one of its nodes saving
  * the change. A node whose list is {@linkplain KnownMesh#outdated() outdated} gives no such
  * guarantee, so it counts as missing. A {@linkplain KnownMesh#pending() pending} node counts only
- * against a quorum, which therefore holds whether or not its change took effect.
+ * against a quorum, which therefore holds whether or not its change took effect. A node that has
+ * {@linkplain KnownMesh#pledges() pledged} its vote counts only together with the recipient, which
+ * may have continued the mesh without it.
  */
 final class KnownMeshes {
 
@@ -39,6 +43,8 @@ final class KnownMeshes {
   }
 
   private final Map<String, ProbeResult> nodes;
+  private final Predicate<ProbeResult> eligible;
+  private final Set<String> lost;
   private final List<MemberList> newest;
 
   /**
@@ -47,8 +53,11 @@ final class KnownMeshes {
    * @param nodes the probe results of the seed nodes or discovered nodes and of the former members,
    *     by address
    * @param lost the names or addresses of nodes that are permanently lost
+   * @param eligible tests whether a node may count toward a quorum
    */
-  KnownMeshes(Map<String, ProbeResult> nodes, Set<String> lost) {
+  KnownMeshes(Map<String, ProbeResult> nodes, Set<String> lost, Predicate<ProbeResult> eligible) {
+    this.eligible = eligible.and(node -> !node.known().outdated());
+    this.lost = lost;
     this.nodes = nodes;
     long latest =
         nodes.values().stream().mapToLong(node -> node.known().changedAt()).max().orElse(0);
@@ -63,6 +72,14 @@ final class KnownMeshes {
                         node.getValue().known().without(lost)))
             .filter(known -> !known.mesh().isEmpty())
             .toList();
+  }
+
+  /** Returns the nodes that an operator has declared lost on any of the responding nodes. */
+  static Stream<String> declaredLost(Map<String, ProbeResult> nodes) {
+    return nodes.values().stream()
+        .map(ProbeResult::presence)
+        .filter(Objects::nonNull)
+        .flatMap(presence -> presence.lost().stream());
   }
 
   /** Returns whether any responding node was still a member when it stopped. */
@@ -156,15 +173,39 @@ final class KnownMeshes {
    * is counted only once.
    */
   private boolean isPresent(Map.Entry<String, String> member) {
-    ProbeResult result = nodes.get(member.getKey());
-    return (result != null && countsForQuorum(result) && !isMemberName(result.name()))
-        || (!member.getValue().isEmpty()
-            && nodes.values().stream()
-                .filter(KnownMeshes::countsForQuorum)
-                .anyMatch(node -> node.name().equals(member.getValue())));
+    return isPresent(member, eligible.and(this::hasNoOpenPledge));
   }
 
-  private static boolean countsForQuorum(ProbeResult node) {
-    return node.status() == NodeStatus.UNJOINED && !node.known().outdated();
+  private boolean isPresent(Map.Entry<String, String> member, Predicate<ProbeResult> counts) {
+    ProbeResult result = nodes.get(member.getKey());
+    return (result != null && counts.test(result) && standsIn(result, member))
+        || nodes.values().stream().filter(node -> hasName(node, member)).anyMatch(counts);
+  }
+
+  /** Returns whether the node at a member's address counts as that member despite its name. */
+  private boolean standsIn(ProbeResult node, Map.Entry<String, String> member) {
+    if (member.getValue().isEmpty()) {
+      return !isMemberName(node.name())
+          || newest.stream()
+              .noneMatch(
+                  known ->
+                      known.mesh().hasVoter(member.getKey())
+                          && known.mesh().name(member.getKey()).isEmpty());
+    }
+    // A node with a list of its own has moved here, and the member may be running elsewhere.
+    return !isMemberName(node.name()) && node.known().isEmpty();
+  }
+
+  /** Consults the node's own list if the other list lacks the name, as it does for a joiner. */
+  private static boolean hasName(ProbeResult node, Map.Entry<String, String> member) {
+    String name =
+        member.getValue().isEmpty() ? node.known().name(member.getKey()) : member.getValue();
+    return !name.isEmpty() && node.name().equals(name);
+  }
+
+  private boolean hasNoOpenPledge(ProbeResult node) {
+    return node.known().pledges().isEmpty()
+        || node.known().without(lost).pledges().entrySet().stream()
+            .allMatch(recipient -> isPresent(recipient, eligible));
   }
 }

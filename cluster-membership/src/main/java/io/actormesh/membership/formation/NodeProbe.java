@@ -11,6 +11,7 @@ import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,9 +45,11 @@ final class NodeProbe {
   private static final Pattern NO_SUCH_NAME =
       Pattern.compile(": .*(not known|not resolve|No address)", Pattern.CASE_INSENSITIVE);
 
+  private final Map<String, String> settings;
   private final CompatibilityExchange exchange;
 
   NodeProbe(ActorSystem<?> system) {
+    this.settings = CommonSettings.of(system.settings().config());
     this.exchange = new CompatibilityExchange(system);
   }
 
@@ -79,8 +82,13 @@ final class NodeProbe {
                         .ask(node, candidate, padding, REPLY_TIMEOUT)
                         .handle(
                             (reply, failure) ->
-                                reply == null ? ProbeResult.of(status) : reply.toProbeResult())
+                                reply == null ? ProbeResult.of(status) : toResult(reply))
                     : CompletableFuture.completedFuture(ProbeResult.of(status)));
+  }
+
+  /** Keeps a node with incompatible settings from becoming a guest or taking part in a recovery. */
+  private ProbeResult toResult(Introductions.Introduced reply) {
+    return reply.toProbeResult(CommonSettings.mismatches(reply.settings(), settings).isEmpty());
   }
 
   /** Requests the state of a node. Fails if the node is unreachable or does not reply. */

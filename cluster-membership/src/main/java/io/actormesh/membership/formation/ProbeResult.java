@@ -1,6 +1,7 @@
 package io.actormesh.membership.formation;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of probing another node while forming a cluster.
@@ -13,6 +14,8 @@ import java.util.List;
  *     mesh
  * @param unavailable the subset of {@code members} that is unreachable, exiting or down
  * @param clusterId the ID of the node's current or previous cluster; empty if it has none
+ * @param presence null if the node has not responded, has incompatible settings or runs an earlier
+ *     release
  */
 record ProbeResult(
     NodeStatus status,
@@ -21,7 +24,8 @@ record ProbeResult(
     boolean promised,
     List<String> members,
     List<String> unavailable,
-    String clusterId) {
+    String clusterId,
+    @Nullable Presence presence) {
 
   ProbeResult {
     members = List.copyOf(members);
@@ -30,7 +34,18 @@ record ProbeResult(
 
   /** Creates a result for a node that is not in a mesh or did not report its members. */
   ProbeResult(NodeStatus status, String name, KnownMesh known, boolean promised) {
-    this(status, name, known, promised, List.of(), List.of(), "");
+    this(status, name, known, promised, List.of(), List.of(), "", null);
+  }
+
+  /** Returns whether the node is a member through which others may join. */
+  boolean admitsJoins() {
+    return status == NodeStatus.MEMBER && (presence == null || presence.confirmed());
+  }
+
+  /** Returns whether the node has a member at the address, and can remove it by a vote. */
+  boolean hasMemberAt(String address) {
+    return presence != null
+        && presence.members().stream().anyMatch(id -> id.address().equals(address));
   }
 
   boolean hasResponded() {

@@ -1,12 +1,14 @@
 package io.actormesh.membership.lease;
 
 import static io.actormesh.membership.lease.LeaseClock.FOREVER;
+import static io.actormesh.membership.lease.LeaseClock.NEVER;
 
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.LeaseHeartbeat.Echo;
 import io.actormesh.membership.lease.LeaseHeartbeat.Request;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,6 +18,9 @@ import java.util.function.Predicate;
  *
  * <p>A <i>timed</i> member runs Preview 4 or earlier. It sends no heartbeats and no votes, and
  * removes any member that stays suspected for a fixed time, whatever that member's lease.
+ *
+ * <p>Preview 5 sends heartbeats, but has no probation, and expects every node without a majority to
+ * exit. It would join such a node, which could then become a second mesh.
  */
 final class EarlierReleases {
 
@@ -27,6 +32,7 @@ final class EarlierReleases {
   private final LeaseClock clock;
   private final LeaseEnvironment environment;
   private boolean anyTimed;
+  private long probedAt = NEVER;
 
   EarlierReleases(Voters voters, LeaseTerms terms, LeaseClock clock, LeaseEnvironment environment) {
     this.voters = voters;
@@ -38,6 +44,32 @@ final class EarlierReleases {
   /** Returns whether a member sends heartbeats, with its opinions and votes. */
   static boolean sendsHeartbeats(Peer peer) {
     return peer.member.roles().contains(LeaseProtocol.ROLE);
+  }
+
+  /** Returns whether a member follows all rules of this release. */
+  static boolean isCurrent(Peer peer) {
+    return peer.member.roles().containsAll(LeaseProtocol.ROLES);
+  }
+
+  /**
+   * Returns whether a member may be removed as soon as its port refuses and its lease has ended.
+   */
+  static boolean allowsEarlyRemoval(Peer peer, boolean starting) {
+    Request request = peer.request();
+    return request == null ? isCurrent(peer) : request.early() && (isCurrent(peer) || !starting);
+  }
+
+  /** Records that a node of an earlier release is looking for a mesh. */
+  void onProbe(long now) {
+    probedAt = now;
+  }
+
+  /** Returns why this node must exit without a majority, as the earlier releases do. */
+  Optional<String> reasonToExit(long now) {
+    return now - probedAt < terms.longestHold()
+            || !voters.peers().stream().allMatch(EarlierReleases::isCurrent)
+        ? Optional.of("some nodes run an earlier release, which cannot recover a running mesh")
+        : Optional.empty();
   }
 
   /** Applies a new view. The first timed member shortens all extended confirmations. */
@@ -119,7 +151,7 @@ final class EarlierReleases {
     }
     return voters.peers().stream()
         .filter(subject -> accused.contains(subject.id) && !subject.member.reachable())
-        .filter(subject -> !subject.link.refused || broken.contains(subject.id))
+        .filter(subject -> !subject.link.refusedSinceHeard || broken.contains(subject.id))
         .map(subject -> subject.id)
         .toList();
   }

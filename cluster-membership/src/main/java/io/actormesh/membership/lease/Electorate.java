@@ -9,6 +9,8 @@ import io.actormesh.membership.quorum.Majority;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * the pending changes end. A member that is joining, leaving or down therefore counts against a
  * group that it does not support, and is ignored by a group that it supports. An exiting member is
  * always ignored, because all members have seen it leave.
+ *
+ * <p>A group that anyone opposes must include an established member that is up. In return, it is a
+ * majority of any size if only starting members oppose it. See {@link Probation}.
  */
 final class Electorate {
 
@@ -36,7 +41,9 @@ final class Electorate {
   private final Majority majority;
   private final int selfRank;
   private final MemberStatus selfStatus;
+  private final Supplier<Standing> selfStanding;
   private final List<Peer> peers;
+  private final boolean ignoresStarting;
 
   /** The statuses at the time of this view, in the order of {@link #peers}. */
   private final MemberStatus[] statuses;
@@ -49,13 +56,27 @@ final class Electorate {
    *
    * @param peers the other members, in the order of {@link Majority#NODES}
    */
-  Electorate(Majority majority, NodeId self, MemberStatus selfStatus, List<Peer> peers) {
+  Electorate(
+      Majority majority,
+      NodeId self,
+      MemberStatus selfStatus,
+      Supplier<Standing> selfStanding,
+      List<Peer> peers) {
     this.majority = majority;
     this.selfStatus = selfStatus;
+    this.selfStanding = selfStanding;
     this.peers = peers;
+    // A leaving node may miss that a member has become established, because nobody waits for it.
+    this.ignoresStarting =
+        majority.isKeepMajority()
+            && selfStatus == MemberStatus.UP
+            && peers.stream().allMatch(EarlierReleases::isCurrent);
     this.selfRank =
         (int) peers.stream().filter(peer -> Majority.NODES.compare(peer.id, self) < 0).count();
-    this.statuses = peers.stream().map(Peer::status).toArray(MemberStatus[]::new);
+    this.statuses =
+        peers.stream()
+            .map(peer -> peer.exited ? MemberStatus.EXITING : peer.status())
+            .toArray(MemberStatus[]::new);
     this.isAlone = selfStatus == MemberStatus.UP && peers.stream().allMatch(Peer::isJoining);
   }
 
@@ -83,7 +104,16 @@ final class Electorate {
     if (!majority.isCountBased()) {
       return hasAnySupporter(stances);
     }
-    return count(Stance.FOR, null, stances).survives();
+    // The founders of a mesh remain joining until it has Pekko's minimum number of members.
+    boolean joining =
+        (selfStatus == MemberStatus.JOINING || selfStatus == MemberStatus.WEAKLY_UP)
+            && !peers.stream().allMatch(Peer::isJoining);
+    return count(joining ? Stance.ABSTAINS : Stance.FOR, null, stances).survives();
+  }
+
+  /** Returns whether some members would be a majority while this node is leaving. */
+  boolean survivesWithoutSelf(Predicate<Peer> group) {
+    return count(Stance.ABSTAINS, null, peer -> Stance.of(group.test(peer))).survives();
   }
 
   /**
@@ -149,13 +179,15 @@ final class Electorate {
     Tally tally = new Tally();
     for (int i = 0; i <= peers.size(); i++) {
       if (i == selfRank) {
-        tally.add(own);
+        tally.add(own, selfStatus, selfStanding.get());
       }
       if (i < peers.size() && !isAlone) {
         Peer peer = peers.get(i);
         // The subject counts itself as a voter whatever its status.
         tally.add(
-            peer.equals(subject) ? Stance.AGAINST : effective(stances.apply(peer), statuses[i]));
+            peer.equals(subject) ? Stance.AGAINST : effective(stances.apply(peer), statuses[i]),
+            statuses[i],
+            peer.standing);
       }
     }
     return tally;
@@ -172,19 +204,28 @@ final class Electorate {
     int inFavor;
     int against;
     Stance ofLowest = Stance.ABSTAINS;
+    boolean hasEstablishedSupporter = !majority.isKeepMajority();
+    boolean onlyStartingAgainst = ignoresStarting;
 
-    void add(Stance stance) {
+    void add(Stance stance, MemberStatus status, Standing standing) {
+      hasEstablishedSupporter |=
+          stance == Stance.FOR && status == MemberStatus.UP && standing == Standing.ESTABLISHED;
+      onlyStartingAgainst &= stance != Stance.AGAINST || standing == Standing.STARTING;
       inFavor += stance == Stance.FOR ? 1 : 0;
       against += stance == Stance.AGAINST ? 1 : 0;
       ofLowest = ofLowest == Stance.ABSTAINS ? stance : ofLowest;
     }
 
     boolean survives() {
-      return majority.survives(inFavor, against, ofLowest == Stance.FOR);
+      boolean outnumbers = majority.survives(inFavor, against, ofLowest == Stance.FOR);
+      return against == 0
+          ? outnumbers
+          : hasEstablishedSupporter && (outnumbers || onlyStartingAgainst);
     }
 
     boolean opponentsSurvive() {
-      return majority.survives(against, inFavor, ofLowest == Stance.AGAINST);
+      return !onlyStartingAgainst
+          && majority.survives(against, inFavor, ofLowest == Stance.AGAINST);
     }
   }
 }

@@ -22,13 +22,15 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
  * several times as long until the JIT compiler has run. A starting node with little CPU time would
  * then fall behind on its heartbeats.
  *
- * <p>The manifest is the format version. A reader ignores the bytes after the last field, and that
- * field counts the bytes that a later release has added, so adding needs no new version.
+ * <p>The manifest is the format version. A reader ignores the bytes after the last field that it
+ * knows, and a count precedes the added fields, so adding needs no new version.
  */
 public final class HeartbeatFormat extends SerializerWithStringManifest {
 
   private static final int IDENTIFIER = 735_502;
   private static final String VERSION = "1";
+  private static final List<Standing> STANDINGS =
+      List.of(Standing.STARTING, Standing.READY, Standing.ESTABLISHED);
 
   /** The filler is random, so that a tunnel cannot compress it. */
   private static final byte[] PADDING = new byte[2_048];
@@ -96,8 +98,9 @@ public final class HeartbeatFormat extends SerializerWithStringManifest {
       writeOpinions(opinions, out);
     }
     out.writeBoolean(heartbeat.padded());
-    // The number of bytes that a later release has added before the padding.
-    out.writeShort(0);
+    // The number of bytes that follow before the padding. Preview 5 sends none.
+    out.writeShort(1);
+    out.writeByte(STANDINGS.indexOf(heartbeat.standing()));
     if (heartbeat.padded()) {
       out.write(PADDING);
     }
@@ -117,7 +120,16 @@ public final class HeartbeatFormat extends SerializerWithStringManifest {
         in.readBoolean()
             ? new Opinions(readNodes(in), readNodes(in), readNodes(in), readVotes(in))
             : null,
-        in.readBoolean());
+        in.readBoolean(),
+        in.readUnsignedShort() == 0 ? Standing.ESTABLISHED : readStanding(in));
+  }
+
+  private static Standing readStanding(DataInputStream in) throws IOException {
+    int ordinal = in.readUnsignedByte();
+    if (ordinal >= STANDINGS.size()) {
+      throw new IOException("unknown standing " + ordinal);
+    }
+    return STANDINGS.get(ordinal);
   }
 
   private static void writeOpinions(Opinions opinions, DataOutputStream out) throws IOException {

@@ -59,7 +59,7 @@ final class Heartbeats {
         latest == null
             ? null
             : peer.respond(latest, grant(peer, latest), starvation.measured(), now);
-    boolean early = terms.removesEarly() && voters.isCountBased() && holder.hasWork();
+    boolean early = terms.removesEarly() && voters.isCountBased();
     environment.send(
         peer.id,
         new LeaseHeartbeat(
@@ -71,7 +71,8 @@ final class Heartbeats {
             token,
             urgent,
             opinions.equals(Opinions.NONE) ? null : opinions,
-            padded));
+            padded,
+            voters.standing()));
   }
 
   /** Returns the hold time to request. A slow node may have as long as a silent one is kept. */
@@ -82,7 +83,8 @@ final class Heartbeats {
   }
 
   private long grant(Peer peer, Request request) {
-    return !peer.revoked && earlier.allowConfirmation(peer)
+    // The silence of a dead majority looks like starvation, but must not extend its leases.
+    return !peer.revoked && !peer.link.refusedSinceHeard && earlier.allowConfirmation(peer)
         ? Math.min(terms.longestHold(), request.hold() + starvation.current())
         : 0;
   }

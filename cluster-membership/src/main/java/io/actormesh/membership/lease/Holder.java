@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * This node's own lease. As its deadlines pass, the node starts no more calls, stops its actors,
- * halts if they are still running, and finally downs itself. A confirmation by a majority undoes
- * each step up to the halt, unless the node has been revoked.
+ * and halts if they are still running. A confirmation by a majority undoes each step up to the
+ * halt, unless the node has been revoked.
  */
 final class Holder {
 
@@ -33,27 +33,24 @@ final class Holder {
   private final LeaseClock clock;
   private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
-  private final Startup startup;
   private final List<LeasedWork> work = new ArrayList<>();
   private volatile long lastCallAt = NEVER;
+  private volatile long confirmedUntil = NEVER;
   private long stopAt = NEVER;
   private long resumedAt = NEVER;
   private long stoppedAt;
   private boolean halts;
   private long updatedAt;
-  private long isolatedFor;
-  private long excusedAt = NEVER;
   private long distrustedBefore = NEVER;
   private boolean running;
   private boolean stopped;
-  private boolean revoked;
+  private volatile boolean revoked;
   private boolean downed;
 
   Holder(
       Voters voters,
       LeaseTerms terms,
       LeaseClock clock,
-      Startup startup,
       EarlierReleases earlier,
       LeaseEnvironment environment) {
     this.voters = voters;
@@ -61,7 +58,6 @@ final class Holder {
     this.clock = clock;
     this.earlier = earlier;
     this.environment = environment;
-    this.startup = startup;
   }
 
   void add(LeasedWork added) {
@@ -71,17 +67,21 @@ final class Holder {
     }
   }
 
-  boolean hasWork() {
-    return !work.isEmpty();
-  }
-
   boolean isFenced() {
-    return hasWork() && work.stream().allMatch(LeasedWork::isFenced);
+    return !work.isEmpty() && work.stream().allMatch(LeasedWork::isFenced);
   }
 
   /** Returns whether a call may start. Any thread may call this method. */
   boolean isHeld() {
     return clock.isBefore(lastCallAt);
+  }
+
+  /**
+   * Returns whether a majority confirms this node, which may still be joining. Any thread may call
+   * this method.
+   */
+  boolean isConfirmed() {
+    return !revoked && clock.isBefore(confirmedUntil);
   }
 
   long lastCallAt() {
@@ -103,9 +103,15 @@ final class Holder {
     }
   }
 
+  /** Applies a stricter electorate immediately, because a pause could precede the next update. */
+  void shortenLease() {
+    lastCallAt = Math.min(lastCallAt, deadline(Deadline.LAST_CALL));
+  }
+
   /** Discards all confirmations, because more time may have passed than the clock shows. */
   void onSuspension(long now) {
     distrustedBefore = now;
+    confirmedUntil = NEVER;
     lastCallAt = NEVER;
     resumedAt = running ? now : resumedAt;
     voters.peers().forEach(peer -> peer.confirmation.limit(NEVER, 0, 0));
@@ -127,27 +133,17 @@ final class Holder {
   }
 
   /** Applies the deadlines that have passed, and returns the time of the next one. */
-  long update(boolean wasPaused, long extension, long now) {
+  long update(boolean wasPaused, long now) {
     if (wasPaused && updatedAt < stopAt) {
       resumedAt = now;
     }
-    long elapsed = wasPaused ? 0 : Math.min(PAUSE_MILLIS, now - updatedAt);
     updatedAt = now;
     if (!revoked && voters.hasJoined()) {
       renew(now);
-      excusedAt = startup.excuses(voters.self()) ? now : excusedAt;
-      isolatedFor = now > lastCallAt && now > isolatedAt(extension) ? isolatedFor + elapsed : 0;
     }
     long haltAt = halts ? haltAt() : FOREVER;
     if (now >= haltAt) {
       haltIfRunning(now - haltAt);
-    }
-    if (voters.isCountBased() && isolatedFor >= terms.shutdownAfter() && !revoked) {
-      environment.warn(
-          "This node is downing itself, because it has not reached a majority of the nodes for "
-              + (terms.acceptablePause() + isolatedFor) / 1000
-              + " s");
-      onRevoked(now);
     }
     if (revoked && !downed) {
       downed = true;
@@ -156,26 +152,11 @@ final class Holder {
     return running ? Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS) : haltAt;
   }
 
-  /**
-   * Returns the time from which this node counts as isolated. Any heartbeat postpones it, however
-   * late its echo is, because the heartbeats would also carry the votes on this node. A new node
-   * gets none until gossip has announced it, and its peers may then still be busy with its join.
-   */
-  private long isolatedAt(long extension) {
-    long settled = voters.isJoining() ? voters.joinedAt() + extension : voters.upSince();
-    long heardAt =
-        voters
-            .electorate()
-            .highest(peer -> peer.link.heardAt() + peer.link.extension, peer -> NEVER);
-    return Math.max(
-        deadline(Deadline.CONTACT),
-        Math.max(Math.max(settled, excusedAt), heardAt) + terms.acceptablePause());
-  }
-
   private void renew(long now) {
     // Without a majority rule, only the split brain resolver knows which side must stop.
     stopAt = voters.isCountBased() ? deadline(Deadline.STOP) : FOREVER;
     long lastCall = deadline(Deadline.LAST_CALL);
+    confirmedUntil = voters.isCountBased() ? lastCall : FOREVER;
     if (running && now >= Math.max(stopAt, resumedAt + RESUME_GRACE_MILLIS)) {
       stop("a majority of the nodes has not confirmed it in time", now);
     } else if (!running && now <= lastCall && !voters.isJoining()) {
@@ -237,7 +218,7 @@ final class Holder {
     }
   }
 
-  private long deadline(Deadline deadline) {
+  long deadline(Deadline deadline) {
     return voters
         .electorate()
         .highest(

@@ -1,6 +1,7 @@
 package io.actormesh.membership.lease;
 
 import io.actormesh.membership.NodeId;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +21,17 @@ public interface LeaseEnvironment {
 
   /** Returns whether the member has yet to become ready, as far as this node knows. */
   boolean isStarting(NodeId member);
+
+  /**
+   * Returns whether all members that are up have seen a version of the gossip with this node up.
+   */
+  boolean isSeenAsUp();
+
+  /** Returns whether the application runs Pekko singletons or shards, which have no lease. */
+  boolean runsUnleasedWork();
+
+  /** Returns why this node must exit without a majority, or empty if it may keep serving. */
+  Optional<String> reasonToExit();
 
   /** Marks another member as permanently unreachable in Pekko's gossip. */
   void markUnreachable(NodeId member);

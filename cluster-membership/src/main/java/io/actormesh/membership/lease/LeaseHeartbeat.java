@@ -25,7 +25,8 @@ public record LeaseHeartbeat(
     long token,
     boolean urgent,
     @Nullable Opinions opinions,
-    boolean padded) {
+    boolean padded,
+    Standing standing) {
 
   /**
    * A request for a confirmation.

@@ -14,6 +14,7 @@ import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,12 +22,15 @@ import java.util.function.LongConsumer;
  * timer then draws all conclusions from that state.
  *
  * <p>One thread at a time must call the methods and run the timers, except that any thread may call
- * {@link #isHeld}, {@link #isStarved} and {@link #extensionMillis}.
+ * the methods that only return a boolean state, and {@link #extensionMillis}.
  */
 public final class LeaseProtocol {
 
-  /** The cluster role of the nodes that speak this protocol, which earlier releases do not. */
+  /** The cluster role of the nodes that send heartbeats, as all do since Preview 5. */
   public static final String ROLE = "actormesh-lease-2";
+
+  /** The cluster roles of this release. The second stands for probation and for recovery. */
+  public static final List<String> ROLES = List.of(ROLE, "actormesh-lease-3");
 
   private static final long IDLE_TICK_MILLIS = 250;
   private static final long ALERT_TICK_MILLIS = 100;
@@ -42,6 +46,9 @@ public final class LeaseProtocol {
   private final Starvation starvation;
   private final Startup startup;
   private final Holder holder;
+  private final Isolation isolation;
+  private final Probation probation;
+  private final Departure departure;
   private final Suspicions suspicions;
   private final Revocations revocations;
   private final Takeovers takeovers;
@@ -49,6 +56,7 @@ public final class LeaseProtocol {
   private Timers.Timer timer = () -> {};
   private long tickAt = FOREVER;
   private long roundAt;
+  private boolean needsEchoes;
 
   /** Creates the protocol, which starts with the first view that contains this node. */
   public LeaseProtocol(
@@ -64,9 +72,12 @@ public final class LeaseProtocol {
     this.earlier = new EarlierReleases(voters, terms, clock, environment);
     this.starvation = new Starvation(terms);
     this.startup = new Startup(voters, terms, earlier, environment);
-    this.holder = new Holder(voters, terms, clock, startup, earlier, environment);
+    this.holder = new Holder(voters, terms, clock, earlier, environment);
+    this.isolation = new Isolation(voters, terms, holder, startup, earlier, environment);
+    this.probation = new Probation(voters, environment);
+    this.departure = new Departure(voters);
     this.suspicions = new Suspicions(voters, terms, startup, earlier, environment);
-    this.revocations = new Revocations(voters, terms, earlier, environment);
+    this.revocations = new Revocations(voters, terms, isolation, earlier, environment);
     this.takeovers = new Takeovers(voters, environment::wallMillis);
     this.heartbeats = new Heartbeats(voters, terms, holder, starvation, earlier, environment);
   }
@@ -74,6 +85,69 @@ public final class LeaseProtocol {
   /** Returns whether a call to leased work may start. */
   public boolean isHeld() {
     return holder.isHeld();
+  }
+
+  /** Returns whether a majority currently confirms this node, which may still be joining. */
+  public boolean isConfirmed() {
+    return holder.isConfirmed();
+  }
+
+  /** Returns whether this member has lost its majority, or had lost it when it was removed. */
+  public boolean lacksMajority() {
+    return isolation.lacksMajority();
+  }
+
+  /** Returns whether this node has been removed, or has left. */
+  public boolean hasEnded() {
+    return holder.isRevoked();
+  }
+
+  /** Returns whether a member, which may be this node, is known to have passed its probation. */
+  public boolean isEstablished(NodeId member) {
+    return probation.isEstablished(member);
+  }
+
+  /** Records that this node is ready, or was an established member before its restart. */
+  public void onReady(Runnable onEstablished) {
+    probation.onReady(onEstablished);
+    tickWithin(0);
+  }
+
+  /** Records a process that is not a member, and may have taken the address of one. */
+  public void onProcessSeen(NodeId process) {
+    for (Peer peer : voters.peers()) {
+      if (peer.id.address().equals(process.address()) && !peer.id.equals(process)) {
+        peer.link.onReplaced();
+      }
+    }
+  }
+
+  /** Records that a node of an earlier release is looking for a mesh. */
+  public void onProbeByEarlierRelease() {
+    earlier.onProbe(clock.now());
+  }
+
+  /** Reports whether this node may leave, once its vote is not needed or the timeout has passed. */
+  public void whenVoteIsSpare(long timeoutMillis, Consumer<Boolean> mayLeave) {
+    departure.await(clock.now(), clock.now() + timeoutMillis, mayLeave);
+    requestEchoes();
+  }
+
+  /**
+   * Removes members without a majority, because a quorum of the former members has proved that they
+   * hold no lease. Does nothing if this node has heard one of them, or a majority, since then.
+   */
+  public void removeMissing(List<NodeId> members) {
+    long now = clock.now();
+    List<Peer> missing = voters.peers().stream().filter(peer -> members.contains(peer.id)).toList();
+    if (!holder.isConfirmed()
+        && !holder.isRevoked()
+        && missing.stream().noneMatch(peer -> suspicions.isWitness(peer, now))) {
+      for (Peer peer : missing) {
+        revocations.revoke(peer.id, now).missing = true;
+      }
+      tickWithin(0);
+    }
   }
 
   /**
@@ -114,6 +188,7 @@ public final class LeaseProtocol {
       Electorate previous = voters.electorate();
       List<Peer> departed = voters.update(view, own, now);
       earlier.onView(now);
+      probation.publish();
       if (voters.isCountBased()) {
         revocations.onView(departed, previous, now);
       }
@@ -141,6 +216,13 @@ public final class LeaseProtocol {
     }
     boolean isNews =
         onOpinions(peer, Objects.requireNonNullElse(heartbeat.opinions(), Opinions.NONE), now);
+    if (peer.standing != heartbeat.standing()) {
+      // The next echo tells the peer that this node's lease no longer ignores it.
+      peer.standing = heartbeat.standing();
+      holder.shortenLease();
+      probation.publish();
+      isNews = true;
+    }
     if (heartbeat.urgent()) {
       // The first response is urgent too, so that both nodes are confirmed without delay.
       boolean urgent = echo == null && !peer.confirmation.wasReceived();
@@ -191,7 +273,15 @@ public final class LeaseProtocol {
   }
 
   private boolean isWaitingForResponses(long now) {
-    return takeovers.isAnyWaiting() || holder.lastCallAt() - now < 2 * IDLE_TICK_MILLIS;
+    return takeovers.isAnyWaiting()
+        || departure.isWaiting()
+        || voters.standing() == Standing.READY
+        || holder.lastCallAt() - now < 2 * IDLE_TICK_MILLIS;
+  }
+
+  private void requestEchoes() {
+    needsEchoes = true;
+    tickWithin(REACTION_MILLIS);
   }
 
   private void tickWithin(long delayMillis) {
@@ -213,7 +303,9 @@ public final class LeaseProtocol {
     boolean suspended = clock.detectSuspension(() -> holder.onSuspension(now));
     starvation.update(voters.electorate(), delay, now);
     startup.update(now);
-    long deadline = holder.update(wasPaused, starvation.current(), now);
+    long deadline = holder.update(wasPaused, now);
+    isolation.update(wasPaused, starvation.current(), now);
+    departure.update(isolation.lacksMajority() || holder.isRevoked(), now);
     boolean isNews = !holder.isRevoked() && judge(now);
     boolean needsToken =
         takeovers.isAnyWaiting()
@@ -221,18 +313,29 @@ public final class LeaseProtocol {
             && revocations.areKnown(now)
             && revocations.haveAllStopped()
             && takeovers.proceed(now);
-    boolean urgent = needsToken || suspended || (wasPaused && isWaitingForResponses(now));
+    boolean urgent =
+        needsToken || needsEchoes || suspended || (wasPaused && isWaitingForResponses(now));
     if (urgent || isNews || heartbeats.hasExtensionGrown() || now >= roundAt) {
       sendRound(urgent, now);
     }
-    boolean alert = suspicions.isAnyLinkLate() || !revocations.haveAllStopped() || deadline <= now;
+    needsEchoes = false;
+    if (probation.update(
+        voters.hasJoined() && revocations.areKnown(now) && revocations.haveAllStopped(), now)) {
+      probation.publish();
+      requestEchoes();
+    }
+    boolean alert =
+        (voters.hasJoined() && voters.standing() == Standing.READY)
+            || suspicions.isAnyLinkLate()
+            || !revocations.haveAllStopped()
+            || deadline <= now;
     long next = alert ? Math.min(roundAt, now + ALERT_TICK_MILLIS) : roundAt;
     tickWithin(Math.max(0, (deadline > now ? Math.min(next, deadline) : next) - clock.now()));
   }
 
   /** Accuses, revokes and downs members, and returns whether the others should hear of it now. */
   private boolean judge(long now) {
-    boolean accuses = suspicions.update(starvation, now);
+    boolean accuses = suspicions.update(starvation, isolation.isIsolated(), now);
     for (Peer peer : suspicions.convicted(now)) {
       revocations.revoke(peer.id, now);
     }

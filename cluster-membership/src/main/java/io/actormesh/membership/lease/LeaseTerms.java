@@ -9,8 +9,8 @@ import com.typesafe.config.Config;
  *
  * @param acceptablePause how long a member may be silent before it is suspected
  * @param stableAfter how long a suspicion must last before the member is removed
- * @param shutdownAfter how long a node without a majority waits before it downs itself
- * @param removesEarly whether a holder whose port refuses connections may be removed as soon as its
+ * @param shutdownAfter how long a node without a majority waits before it downs itself, if it must
+ * @param removesEarly whether a member whose port refuses connections may be removed as soon as its
  *     lease expires
  */
 public record LeaseTerms(
@@ -99,7 +99,7 @@ public record LeaseTerms(
   }
 
   /** Returns the hold time that a node requests in a responsive mesh. */
-  long hold(int members, boolean fenced) {
+  public long hold(int members, boolean fenced) {
     // With rare heartbeats, a node needs longer to notice starvation and to obtain an extension.
     long untilLastCall = lateAfter(members) + 2 * Math.max(0, interval(members) - SHORT_INTERVAL);
     long untilStop =

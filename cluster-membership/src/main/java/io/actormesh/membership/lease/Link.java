@@ -19,8 +19,14 @@ final class Link {
   /** The last time at which this node did not hear the member. */
   long unheardAt = NEVER;
 
-  /** Whether the member's port refused the latest connection since its responses became late. */
+  /** Whether the member's port refused the latest connection since the member was last heard. */
   boolean refused;
+
+  /** Whether the port has refused any connection since the member was last heard. */
+  boolean refusedSinceHeard;
+
+  /** Whether another process has had the member's address since the member was last heard. */
+  boolean replaced;
 
   /** The time by which the member has extended its timeouts, according to its latest echo. */
   long extension;
@@ -36,6 +42,19 @@ final class Link {
 
   void onHeard(long now) {
     heardAt = now;
+    refused = false;
+    refusedSinceHeard = false;
+    replaced = false;
+  }
+
+  void onReplaced() {
+    replaced = true;
+    refusedSinceHeard = true;
+  }
+
+  void onProbe(boolean wasRefused) {
+    refused = wasRefused;
+    refusedSinceHeard |= wasRefused;
   }
 
   /** Records the response to a request, which waited for {@code delay} on the member. */
@@ -50,7 +69,6 @@ final class Link {
   void excuse(long now) {
     excusedAt = now;
     late = false;
-    refused = false;
   }
 
   /** Records whether Pekko's failure detector on this node suspects the member. */

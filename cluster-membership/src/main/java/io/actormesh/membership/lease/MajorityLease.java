@@ -1,6 +1,8 @@
 package io.actormesh.membership.lease;
 
 import io.actormesh.membership.NodeId;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -48,6 +50,61 @@ public final class MajorityLease {
   /** Returns whether this node, or most of the mesh, is too slow to judge other nodes by time. */
   public boolean isStarved() {
     return protocol.isStarved();
+  }
+
+  /** Returns whether a majority currently confirms this node, which may still be joining. */
+  public boolean isConfirmed() {
+    return protocol.isConfirmed();
+  }
+
+  /** Returns whether this member has lost its majority, or had lost it when it was removed. */
+  public boolean lacksMajority() {
+    return protocol.lacksMajority();
+  }
+
+  /** Returns whether this node has been removed, or has left. */
+  public boolean hasEnded() {
+    return protocol.hasEnded();
+  }
+
+  /** Returns whether a member, which may be this node, is known to have passed its probation. */
+  public boolean isEstablished(NodeId member) {
+    return protocol.isEstablished(member);
+  }
+
+  /**
+   * Records that this node is ready, or was an established member before its restart. The stage
+   * completes on the lease's thread when the node is established.
+   */
+  public CompletionStage<Void> onReady() {
+    CompletableFuture<Void> established = new CompletableFuture<>();
+    thread.execute(() -> protocol.onReady(() -> established.complete(null)));
+    return established;
+  }
+
+  /** Records a process that is not a member, and may have taken the address of one. */
+  public void onProcessSeen(NodeId process) {
+    thread.execute(() -> protocol.onProcessSeen(process));
+  }
+
+  /** Records that a node of an earlier release is looking for a mesh. */
+  public void onProbeByEarlierRelease() {
+    thread.execute(protocol::onProbeByEarlierRelease);
+  }
+
+  /**
+   * Returns whether this node may leave, once its vote is not needed or the timeout has passed. The
+   * stage completes on the lease's thread.
+   */
+  public CompletionStage<Boolean> whenVoteIsSpare(Duration timeout) {
+    CompletableFuture<Boolean> mayLeave = new CompletableFuture<>();
+    thread.execute(() -> protocol.whenVoteIsSpare(timeout.toMillis(), mayLeave::complete));
+    return mayLeave;
+  }
+
+  /** Removes members without a majority; see {@link LeaseProtocol#removeMissing}. */
+  public void removeMissing(List<NodeId> members) {
+    thread.execute(() -> protocol.removeMissing(members));
   }
 
   /** Declares work that runs under the lease. */

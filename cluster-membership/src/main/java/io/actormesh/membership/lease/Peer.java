@@ -26,6 +26,9 @@ final class Peer {
   /** The member in the latest view that contained it. */
   Member member;
 
+  /** The peer's latest standing, or a safe assumption before its first heartbeat. */
+  Standing standing = Standing.ESTABLISHED;
+
   /** The peer's latest opinions. */
   Opinions opinions = Opinions.NONE;
 
@@ -34,6 +37,9 @@ final class Peer {
 
   /** Whether this node has revoked the peer. */
   boolean revoked;
+
+  /** Whether the peer has been exiting, which remains true if it is downed afterward. */
+  boolean exited;
 
   /** Whether the peer has left the cluster gracefully. */
   boolean left;

@@ -9,6 +9,7 @@ import io.actormesh.membership.lease.Electorate.Stance;
 import io.actormesh.membership.lease.LeaseHeartbeat.Request;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ final class Revocation {
 
   /** Whether the member was revoked before Pekko had downed it. */
   boolean convicted;
+
+  /** Whether this node is recovering its mesh without the member. */
+  boolean missing;
 
   boolean downed;
 
@@ -84,26 +88,26 @@ final class Revocation {
   /**
    * Returns this node's vote.
    *
-   * @param established whether no member can still excuse this node as a new voter
+   * @param countedByAll whether no member can still excuse this node as a new voter
    */
-  Vote vote(boolean established, long now) {
-    Ballot own = ownBallot(established);
+  Vote vote(boolean countedByAll, long now) {
+    Ballot own = ownBallot(countedByAll);
     return new Vote(member, Math.max(0, own.expiresAt() - now), own.counts(), stopped);
   }
 
-  private Ballot ownBallot(boolean established) {
+  private Ballot ownBallot(boolean countedByAll) {
     Request request = subject == null ? null : subject.request();
     return new Ballot(
         subject == null ? NEVER : subject.grantedUntil(),
-        established || (request != null && request.confirmed()));
+        countedByAll || (request != null && request.confirmed()));
   }
 
   /** Returns whether the votes prove that the member has no majority from the given time on. */
-  boolean hasExpired(boolean established, long time) {
+  boolean hasExpired(boolean countedByAll, long time) {
     return subject != null
         && electorate != null
         && electorate.removes(
-            subject, ownBallot(established).stance(time), peer -> ballot(peer).stance(time));
+            subject, ownBallot(countedByAll).stance(time), peer -> ballot(peer).stance(time));
   }
 
   /**
@@ -124,6 +128,14 @@ final class Revocation {
         && remaining.peers().stream()
             .filter(peer -> peer.status() == MemberStatus.UP)
             .allMatch(expired);
+  }
+
+  /**
+   * Returns whether all remaining peers have voted. A peer that had revoked this node instead would
+   * have said so with its vote, so two survivors cannot remove each other.
+   */
+  boolean isUnanimous(List<Peer> peers) {
+    return peers.stream().allMatch(peer -> peer.revoked || ballots.containsKey(peer.id));
   }
 
   private Ballot ballot(Peer voter) {

@@ -32,6 +32,7 @@ final class Revocations {
 
   private final Voters voters;
   private final LeaseTerms terms;
+  private final Isolation isolation;
   private final EarlierReleases earlier;
   private final LeaseEnvironment environment;
   private final Map<NodeId, Revocation> all = new LinkedHashMap<>();
@@ -40,9 +41,14 @@ final class Revocations {
   private boolean hasNews;
 
   Revocations(
-      Voters voters, LeaseTerms terms, EarlierReleases earlier, LeaseEnvironment environment) {
+      Voters voters,
+      LeaseTerms terms,
+      Isolation isolation,
+      EarlierReleases earlier,
+      LeaseEnvironment environment) {
     this.voters = voters;
     this.terms = terms;
+    this.isolation = isolation;
     this.earlier = earlier;
     this.environment = environment;
   }
@@ -61,6 +67,11 @@ final class Revocations {
         revocation.convicted =
             peer.status() != MemberStatus.DOWN && peer.status() != MemberStatus.EXITING;
         earlier.onRevoked(member);
+        if (isolation.lacksMajority()) {
+          // The member may be recovering the mesh too, so Pekko must ignore the downs in its
+          // gossip.
+          environment.markUnreachable(member);
+        }
       }
     }
     return revocation;
@@ -113,7 +124,7 @@ final class Revocations {
   void update(Predicate<Peer> isHeard, long now) {
     all.values()
         .removeIf(revocation -> revocation.stopped && now - revocation.neededAt > MEMORY_MILLIS);
-    boolean established = voters.isEstablished(now);
+    boolean countedByAll = voters.isCountedByAll(now);
     settled = now - voters.upSince() >= SETTLE_MILLIS;
     long longest = terms.removalTime() + terms.longestHold();
     for (Revocation revocation : all.values()) {
@@ -124,7 +135,7 @@ final class Revocations {
       if (!revocation.stopped) {
         earlier.addVotes(revocation, isHeard, now);
         revocation.stopped =
-            (isDown && revocation.knowsVoters && revocation.hasExpired(established, now))
+            (isDown && revocation.knowsVoters && revocation.hasExpired(countedByAll, now))
                 || (peer == null && revocation.hasExpiredOnAll(voters.electorate(), longest, now));
       }
       if (peer != null) {
@@ -144,7 +155,8 @@ final class Revocations {
     if (revocation.decidedAt == FOREVER
         && (peer.status() == MemberStatus.DOWN
             || revocation.stopped
-            || revocation.hasExpired(voters.isEstablished(now), now + lead))) {
+            || (revocation.missing && revocation.isUnanimous(voters.peers()))
+            || revocation.hasExpired(voters.isCountedByAll(now), now + lead))) {
       revocation.decidedAt = now;
     }
     // Concurrent changes would delay the convergence of gossip, so one node goes first.
@@ -153,7 +165,12 @@ final class Revocations {
             .noneMatch(other -> EarlierReleases.sendsHeartbeats(other) && isHeard.test(other));
     if (now >= revocation.decidedAt + (isFirst ? 0 : TAKEOVER_MILLIS)) {
       revocation.downed = true;
-      if (revocation.convicted) {
+      if (revocation.missing) {
+        environment.warn(
+            "Removing node "
+                + peer.id
+                + ": it has restarted or is lost, and a majority of the former members is back");
+      } else if (revocation.convicted) {
         environment.warn(
             "Removing node "
                 + peer.id
@@ -169,6 +186,9 @@ final class Revocations {
   }
 
   private String cause(Peer peer, long now) {
+    if (peer.link.replaced) {
+      return "another process has taken its address";
+    }
     if (peer.link.refused) {
       return "its port refuses connections";
     }
@@ -182,7 +202,7 @@ final class Revocations {
     List<Vote> votes = new ArrayList<>();
     for (Revocation revocation : all.values()) {
       if (!revocation.stopped || now - revocation.neededAt < REPEAT_MILLIS) {
-        votes.add(revocation.vote(voters.isEstablished(now), now));
+        votes.add(revocation.vote(voters.isCountedByAll(now), now));
       }
     }
     return votes;

@@ -4,7 +4,6 @@ import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.Electorate.Stance;
 import io.actormesh.membership.lease.LeaseHeartbeat.Opinions;
-import io.actormesh.membership.lease.LeaseHeartbeat.Request;
 import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import io.actormesh.membership.lease.Nomination.Candidate;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ final class Suspicions {
   private Set<NodeId> accused = Set.of();
   private boolean anyReported;
   private long unheardAfter;
-  private long startingAt = LeaseClock.NEVER;
+  private long excusedAt = LeaseClock.NEVER;
 
   Suspicions(
       Voters voters,
@@ -50,11 +49,21 @@ final class Suspicions {
     this.startup = startup;
   }
 
-  /** Reviews all links, and returns whether this node has made a new accusation. */
-  boolean update(Starvation starvation, long now) {
+  /**
+   * Reviews all links, and returns whether this node has made a new accusation.
+   *
+   * @param isolated whether this node hears no majority. Its links then recover one by one, and the
+   *     first majority must not remove the members that follow
+   */
+  boolean update(Starvation starvation, boolean isolated, long now) {
     long extension = starvation.current();
     unheardAfter = terms.lateAfter(voters.size()) + starvation.measured();
-    startingAt = startup.excuses(voters.self()) ? now : startingAt;
+    excusedAt = isolated || startup.excuses(voters.self()) ? now : excusedAt;
+    // A silent majority extends all leases, so a dead one must be recognized sooner.
+    long probeAfter =
+        extension > starvation.measured()
+            ? terms.interval(voters.size()) + starvation.measured()
+            : unheardAfter;
     late = new ArrayList<>();
     broken = new ArrayList<>();
     anyReported = false;
@@ -62,12 +71,14 @@ final class Suspicions {
     Set<NodeId> next = new LinkedHashSet<>();
     for (Peer peer : voters.peers()) {
       review(peer, extension, now);
+      probe(peer, probeAfter, now);
       if (isWitness(peer, now)) {
         anyReported |= !peer.opinions.late().isEmpty();
         anyBroken |= !peer.opinions.broken().isEmpty();
       }
       if (isCandidate(peer)
-          && peer.link.refused
+          && seemsDead(peer)
+          && !isWitness(peer, now)
           && now >= peer.grantedUntil() - terms.downingLead()) {
         next.add(peer.id);
       }
@@ -81,6 +92,13 @@ final class Suspicions {
     boolean isNews = !accused.containsAll(next);
     accused = next;
     return isNews;
+  }
+
+  private boolean seemsDead(Peer peer) {
+    return voters.isCountBased()
+        && (peer.link.replaced
+            || (peer.link.refused
+                && EarlierReleases.allowsEarlyRemoval(peer, startup.excuses(peer.id))));
   }
 
   /** Records the late links that a member reports. */
@@ -105,23 +123,22 @@ final class Suspicions {
           link.age(now) > terms.brokenAfter(voters.size()) + extension
               || suspectedFor > terms.stableAfter() + extension;
       // Peers start their timeouts for this link only after this node's startup grace period.
-      if (overdue && now - startingAt > terms.stableAfter()) {
+      if (overdue && now - excusedAt > terms.stableAfter()) {
         broken.add(peer.id);
       }
     }
-    probe(peer, now);
   }
 
-  /** Tests a silent holder's port, which still accepts connections if the holder is only slow. */
-  private void probe(Peer peer, long now) {
+  /** Tests a silent member's port, which still accepts connections if the member is only slow. */
+  private void probe(Peer peer, long after, long now) {
     Link link = peer.link;
-    Request request = peer.request();
     // In a starved mesh, a probe would only add to the work of a slow member.
-    if (link.silence(now) <= unheardAfter) {
-      link.refused = false;
-    } else if (isCandidate(peer) && request != null && request.early() && now >= link.nextProbeAt) {
+    if (link.silence(now) > after
+        && isCandidate(peer)
+        && voters.isCountBased()
+        && now >= link.nextProbeAt) {
       link.nextProbeAt = now + PROBE_INTERVAL_MILLIS;
-      environment.probePort(peer.id, refused -> link.refused = refused);
+      environment.probePort(peer.id, link::onProbe);
     }
   }
 
@@ -130,7 +147,9 @@ final class Suspicions {
     nomination.add(
         new Candidate(
             voters.self(),
-            voters.isJoining() || startup.excuses(voters.self()),
+            voters.isJoining()
+                || voters.standing() == Standing.STARTING
+                || startup.excuses(voters.self()),
             false,
             history.count(voters.self(), this::remains),
             voters.startedAt()));
@@ -139,7 +158,7 @@ final class Suspicions {
         nomination.add(
             new Candidate(
                 peer.id,
-                peer.isJoining() || startup.excuses(peer.id),
+                peer.isJoining() || peer.standing == Standing.STARTING || startup.excuses(peer.id),
                 peer.link.late,
                 history.count(peer.id, this::remains),
                 peer.startedAt()));

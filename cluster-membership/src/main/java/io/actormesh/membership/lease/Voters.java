@@ -27,6 +27,7 @@ final class Voters {
   private final Map<NodeId, Peer> byId = new HashMap<>();
   private MembershipView view;
   private Electorate electorate;
+  private Standing standing = Standing.ESTABLISHED;
   private long joinedAt = FOREVER;
   private long upSince = FOREVER;
 
@@ -36,7 +37,8 @@ final class Voters {
     this.majority = majority;
     this.terms = terms;
     this.view = MembershipView.empty(self);
-    this.electorate = new Electorate(majority, self, MemberStatus.JOINING, List.of());
+    this.electorate =
+        new Electorate(majority, self, MemberStatus.JOINING, this::standing, List.of());
   }
 
   /** Applies a view that contains this node, and returns the peers that it no longer contains. */
@@ -62,7 +64,7 @@ final class Voters {
     if (peers.size() > known) {
       peers.sort(ORDER);
     }
-    electorate = new Electorate(majority, self, selfStatus, peers);
+    electorate = new Electorate(majority, self, selfStatus, this::standing, peers);
     joinedAt = Math.min(joinedAt, now);
     upSince = isJoining() ? upSince : Math.min(upSince, now);
     return departed;
@@ -72,7 +74,11 @@ final class Voters {
     Peer peer = new Peer(member, now);
     byId.put(peer.id, peer);
     // Once this node is up, no member moves to up before this node has seen it join.
-    if (peer.isJoining() && upSince <= now) {
+    boolean isNew = peer.isJoining() && upSince <= now;
+    if (hasProbation() && EarlierReleases.isCurrent(peer)) {
+      peer.standing = isNew ? Standing.STARTING : Standing.READY;
+    }
+    if (isNew) {
       long excuse = terms.removalTime();
       peer.confirmation.excuse(now, excuse, terms.untilLastCall(excuse, size()));
     }
@@ -81,9 +87,23 @@ final class Voters {
 
   private void refresh(Peer peer, Member member, long now) {
     peer.member = member;
+    peer.exited |= member.status() == MemberStatus.EXITING;
     boolean shunned = !member.reachable() || member.status() == MemberStatus.DOWN;
     peer.shunnedSince = shunned ? Math.min(peer.shunnedSince, now) : FOREVER;
     peer.link.setSuspected(view.unreachableFor(peer.id).contains(self), now);
+  }
+
+  /** Returns whether the strategy distinguishes standings. A static quorum has a fixed size. */
+  boolean hasProbation() {
+    return majority.isKeepMajority();
+  }
+
+  Standing standing() {
+    return standing;
+  }
+
+  void setStanding(Standing next) {
+    standing = next;
   }
 
   NodeId self() {
@@ -138,7 +158,7 @@ final class Voters {
   }
 
   /** Returns whether every member that excused this node as a new voter has stopped doing so. */
-  boolean isEstablished(long now) {
+  boolean isCountedByAll(long now) {
     return now - upSince > terms.removalTime() * 51 / 50;
   }
 

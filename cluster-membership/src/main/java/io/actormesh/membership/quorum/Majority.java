@@ -60,6 +60,10 @@ public final class Majority {
     return strategy.equals(KEEP_MAJORITY) || strategy.equals(STATIC_QUORUM);
   }
 
+  public boolean isKeepMajority() {
+    return strategy.equals(KEEP_MAJORITY);
+  }
+
   /**
    * Returns whether the local side survives a partition from the remote side.
    *

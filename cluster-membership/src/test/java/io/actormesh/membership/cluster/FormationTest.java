@@ -154,7 +154,9 @@ class FormationTest {
     TestNode second = node("second");
     TestNode third = node("third");
     for (TestNode other : List.of(second, third)) {
-      TestNode.join(other.start(alone, Optional.empty()));
+      Membership member = other.start(alone, Optional.empty());
+      TestNode.join(member);
+      TestNode.await(member.lease().onReady());
     }
     await()
         .atMost(TIMEOUT)
@@ -185,7 +187,8 @@ class FormationTest {
         majority,
         LeaseTerms.of(config),
         InstantSource.system(),
-        member -> false);
+        member -> false,
+        new ExitPolicy(silent.system));
     Cluster.get(silent.system)
         .manager()
         .tell(new Join(Cluster.get(first.system).selfMember().address()));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LostConnectionLogTest {
 
   private final LostConnectionLog log =
-      new LostConnectionLog(() -> Map.of("127.0.0.1:1", "a", "127.0.0.1:2", "b"));
+      new LostConnectionLog(() -> Map.of("127.0.0.1:1", "a", "127.0.0.1:2", "b"), () -> false);
 
   @Test
   void listsEachConnectionLostBeforeRemovalOnce() {
@@ -26,5 +26,14 @@ class LostConnectionLogTest {
   void reportsThatNoConnectionFailureWasObserved() {
     log.accept(view("1 2 3"));
     assertThat(log.describe()).contains("no connection failures");
+  }
+
+  @Test
+  void starvationIsNamedBeforeTheConnectionsThatItHasBroken() {
+    LostConnectionLog starved = new LostConnectionLog(Map::of, () -> true);
+    starved.accept(view("1 -2 3").withUnreachable(Map.of(id("2"), Set.of(id("1")))));
+
+    assertThat(starved.describe())
+        .containsSubsequence("starved of CPU time", "Connectivity was lost");
   }
 }

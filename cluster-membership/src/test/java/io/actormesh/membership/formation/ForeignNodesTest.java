@@ -18,7 +18,7 @@ class ForeignNodesTest {
   private static final KnownMesh LOCAL_MESH = new KnownMesh(1, Map.of("a:1", "a", "b:1", "b"));
 
   private static ProbeResult node(NodeStatus status, String name, KnownMesh known, String id) {
-    return new ProbeResult(status, name, known, false, List.of(), List.of(), id);
+    return new ProbeResult(status, name, known, false, List.of(), List.of(), id, null);
   }
 
   private static NodeStatus statusOfB(String localId, ProbeResult b, String... listed) {
@@ -58,7 +58,8 @@ class ForeignNodesTest {
     KnownMesh three = new KnownMesh(1, Map.of("a:1", "a", "b:1", "b", "c:1", "c"));
 
     KnownMeshes known =
-        new KnownMeshes(Map.of("a:1", node(NodeStatus.UNJOINED, "b", three, "1")), Set.of());
+        new KnownMeshes(
+            Map.of("a:1", node(NodeStatus.UNJOINED, "b", three, "1")), Set.of(), any -> true);
 
     assertThat(known.missing()).containsExactly("a (a:1)", "c (c:1)");
   }

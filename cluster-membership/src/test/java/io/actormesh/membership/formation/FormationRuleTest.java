@@ -227,7 +227,7 @@ class FormationRuleTest {
       view =
           view.with(new Member(new NodeId(address, 1), status, true, Instant.EPOCH, "1", Set.of()));
     }
-    KnownMesh list = mesh(1_000, known).withChangesOf(view);
+    KnownMesh list = mesh(1_000, known).withChangesOf(view, any -> true);
     nodes.put(address("1"), new ProbeResult(NodeStatus.UNJOINED, "n1", list, true));
 
     Verdict actual = rule(true).evaluate(address("1"), seeds("1 2 3"), nodes, LONG_TIME);

@@ -49,7 +49,7 @@ class JoinCheckTest {
     NodeStatus status = statuses.getOrDefault(node, NodeStatus.MEMBER);
     KnownMesh known = new KnownMesh(1, Map.of("c", "carol"));
     return status == NodeStatus.MEMBER
-        ? new ProbeResult(status, "", known, false, members, unavailable, "")
+        ? new ProbeResult(status, "", known, false, members, unavailable, "", null)
         : ProbeResult.of(status);
   }
 

@@ -38,7 +38,9 @@ class KnownMeshFileTest {
 
   @Test
   void pendingNodesSurviveRestart() throws IOException {
-    KnownMesh mesh = new KnownMesh(1, MESH.members(), false, Set.of("10.0.0.9:7355"));
+    KnownMesh mesh =
+        new KnownMesh(
+            1, MESH.members(), false, Set.of("10.0.0.9:7355"), Map.of("10.0.0.1:7355", "a"));
 
     file().save(new RememberedCluster(mesh, "", ""));
 

@@ -56,7 +56,7 @@ class KnownMeshSaverTest {
 
   @Test
   void listIsOutdatedIfAJoiningNodeFailedToBeSaved() {
-    KnownMesh joining = new KnownMesh(1, ALONE.mesh().members(), false, Set.of("b:1"));
+    KnownMesh joining = new KnownMesh(1, ALONE.mesh().members(), false, Set.of("b:1"), Map.of());
     saveAfterFault(State.FULL, new RememberedCluster(joining, "id", "a:1"));
     disk.restart("a:1", time, stored -> restored = stored);
     assertThat(restored).isEqualTo(ALONE.asOutdated());

@@ -58,6 +58,9 @@ class ElectorateTest {
     "2 3l 1, 3, false",
     "2 3 1x 4x, 3, true",
     "2 3 1d 4d, 3, false",
+    // A joiner has no vote, unless all members are joining.
+    "3j 2 1, 2, false",
+    "1j 2j, 2, true",
     // No other member could have moved these to up.
     "3 1j 2j, '', true",
   })

@@ -24,7 +24,8 @@ class HeartbeatFormatTest {
   private static final Opinions OPINIONS =
       new Opinions(List.of(B), List.of(), List.of(A), List.of(new Vote(B, 11, false, true)));
   private static final LeaseHeartbeat FULL =
-      new LeaseHeartbeat(A, 2, REQUEST, new Echo(6, 7, 8, 9), 10, true, OPINIONS, false);
+      new LeaseHeartbeat(
+          A, 2, REQUEST, new Echo(6, 7, 8, 9), 10, true, OPINIONS, false, Standing.ESTABLISHED);
 
   private static final String VERSION_1 =
       """
@@ -43,13 +44,18 @@ class HeartbeatFormatTest {
   void keepsTheEncodingOfVersionOne() throws NotSerializableException {
     byte[] recorded = HexFormat.of().parseHex(VERSION_1.replaceAll("\\s", ""));
 
-    assertThat(format.toBinary(FULL)).isEqualTo(recorded);
+    // Preview 5 sends no standing, and ignores the bytes after their count.
+    assertThat(format.toBinary(FULL))
+        .hasSize(recorded.length + 1)
+        .startsWith(Arrays.copyOf(recorded, recorded.length - 2))
+        .endsWith(0, 1, 2);
     assertThat(format.fromBinary(recorded, "1")).isEqualTo(FULL);
   }
 
   @Test
   void paddedHeartbeatExceedsAnEthernetFrame() throws NotSerializableException {
-    LeaseHeartbeat first = new LeaseHeartbeat(A, 2, REQUEST, null, 0, false, null, true);
+    LeaseHeartbeat first =
+        new LeaseHeartbeat(A, 2, REQUEST, null, 0, false, null, true, Standing.STARTING);
 
     byte[] bytes = format.toBinary(first);
 

@@ -28,6 +28,7 @@ final class Invariants {
   private final World world;
   private final Tolerance tolerance;
   private final List<Unit> units = new ArrayList<>();
+  private final BitSet tolerated = new BitSet();
   private final BitSet harmed = new BitSet();
 
   /** The processes that were still running a unit when another process started it. */
@@ -97,7 +98,7 @@ final class Invariants {
   void onEnded(Node node, String event) {
     world.trace(node, event);
     ended.add(node.machine.number);
-    if (!mayHarm(node)) {
+    if (!tolerated.get(node.index) && !mayHarm(node)) {
       report(Violation.HEALTHY_NODE_ENDED, node + " " + event);
     }
   }
@@ -106,6 +107,11 @@ final class Invariants {
     if (!tolerance.mayRestartWork.get(node.machine.number) && !mayHarm(node)) {
       report(Violation.HEALTHY_WORK_STOPPED, node + " stops its work");
     }
+  }
+
+  /** Permits the end of a process that has lost its mesh before it became a voter. */
+  void tolerateEndOf(Node node) {
+    tolerated.set(node.index);
   }
 
   private boolean mayHarm(Node node) {

@@ -3,6 +3,7 @@ package io.actormesh.membership.simulation;
 import io.actormesh.membership.simulation.GossipState.Status;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The join handshake. Discovery and the checks before a join are derived from the state of the
@@ -36,11 +37,17 @@ final class Joiner {
     node.scheduler.after(RETRY_MILLIS, this::join);
     List<Node> contacts = world.processes();
     contacts.removeIf(
-        other -> other.cluster.status() != Status.UP || !world.network.reaches(node, other));
+        other ->
+            other.cluster.status() != Status.UP
+                || !world.network.reaches(node, other)
+                || !other.formation.admits(node));
     if (contacts.isEmpty()) {
       return;
     }
     Node contact = contacts.get(world.random.nextInt(contacts.size()));
+    if (awaitsRemovalOfFormerProcess(contact, contacts)) {
+      return;
+    }
     boolean checked = node.machine.wasMember || node.protocol().joinRequiresAllMembers();
     if (!checked || reachesAll(contact.cluster.state())) {
       world.network.send(node, contact, Join.REQUEST, false);
@@ -49,6 +56,19 @@ final class Joiner {
         node.scheduler.after(TIMEOUT_MILLIS, this::exitUnlessJoined);
       }
     }
+  }
+
+  private boolean awaitsRemovalOfFormerProcess(Node contact, List<Node> probed) {
+    if (node.formation.lease() == null || contact.formation.lease() == null) {
+      return false;
+    }
+    probed.stream()
+        .map(other -> other.formation.lease())
+        .filter(Objects::nonNull)
+        .forEach(lease -> lease.onProcessSeen(node.self()));
+    GossipState state = contact.cluster.state();
+    return Bits.difference(state.members, state.departing).stream()
+        .anyMatch(i -> i != node.index && world.node(i).machine == node.machine);
   }
 
   private boolean reachesAll(GossipState state) {

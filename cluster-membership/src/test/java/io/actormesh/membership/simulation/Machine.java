@@ -1,5 +1,6 @@
 package io.actormesh.membership.simulation;
 
+import io.actormesh.membership.formation.SimulatedFormation;
 import org.jspecify.annotations.Nullable;
 
 /** An address of the mesh, with the settings and faults that outlast a process. */
@@ -23,6 +24,11 @@ final class Machine {
   /** Whether the next process runs the second of the simulation's two protocols. */
   boolean updated;
 
+  SimulatedFormation.Disk disk;
+
+  /** Whether a process never becomes ready. */
+  boolean neverReady;
+
   boolean wasMember;
   boolean logBlocked;
   long wallOffsetMillis;
@@ -33,6 +39,7 @@ final class Machine {
 
   Machine(int number) {
     this.number = number;
+    this.disk = new SimulatedFormation.Disk("n" + number);
     this.address = "127.0.0.1:" + (BASE_PORT + number);
   }
 

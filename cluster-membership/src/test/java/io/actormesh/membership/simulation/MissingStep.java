@@ -12,6 +12,7 @@ import io.actormesh.membership.lease.LeaseHeartbeat.Vote;
 import io.actormesh.membership.quorum.Majority;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,11 @@ enum MissingStep {
     return new Incomplete(host, this);
   }
 
+  /** Returns the protocol with all steps, of a process that must exit without a majority. */
+  static Protocol complete(Host host) {
+    return new Incomplete(host, null);
+  }
+
   private static final class Incomplete extends ProductionProtocol {
 
     private static final Majority ONE_NODE =
@@ -54,12 +60,12 @@ enum MissingStep {
             ConfigFactory.parseString(
                 "active-strategy = static-quorum, static-quorum.quorum-size = 1"));
 
-    /** The missing step, which is null while the constructor of the superclass runs. */
+    /** The missing step, if any. It is null while the constructor of the superclass runs. */
     private final @Nullable MissingStep missing;
 
     private long lastSentAt;
 
-    Incomplete(Host host, MissingStep missing) {
+    Incomplete(Host host, @Nullable MissingStep missing) {
       super(host, missing == CONFIRMATION_BY_A_MAJORITY ? ONE_NODE : KEEP_MAJORITY);
       this.missing = missing;
     }
@@ -100,7 +106,8 @@ enum MissingStep {
               received.token(),
               received.urgent(),
               received.opinions() == null ? null : change(received.opinions()),
-              false));
+              false,
+              received.standing()));
     }
 
     private Echo change(Echo echo) {
@@ -152,6 +159,11 @@ enum MissingStep {
       if (missing != (member.equals(host.self()) ? GIVING_UP : DOWNING)) {
         super.down(member);
       }
+    }
+
+    @Override
+    public Optional<String> reasonToExit() {
+      return Optional.of("its application runs Pekko singletons");
     }
 
     @Override

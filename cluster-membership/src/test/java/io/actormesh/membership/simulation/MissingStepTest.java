@@ -41,7 +41,7 @@ class MissingStepTest {
             .findFirst();
 
     assertThat(failing).isPresent();
-    Outcome complete = Simulation.run(failing.get(), ProductionProtocol::new).assertNoViolation();
+    Outcome complete = Simulation.run(failing.get(), MissingStep::complete).assertNoViolation();
     assertThat(complete).matches(evidence.harm().negate(), "is unharmed");
   }
 

@@ -61,8 +61,16 @@ final class Network {
   }
 
   boolean isRefused(Node from, Node to) {
-    return (!from.isDisplaced() && link(from, to).has(Link.Fault.REFUSING))
-        || (to.machine.process == null && connects(from, to));
+    return isRefused(from, to.machine);
+  }
+
+  boolean isRefused(Node from, Machine to) {
+    Link out = link(from.machine.number, to.number);
+    return !from.isDisplaced()
+        && (out.has(Link.Fault.REFUSING)
+            || (to.process == null
+                && out.transmits()
+                && link(to.number, from.machine.number).transmits()));
   }
 
   void probePort(Node from, Node to, Consumer<Boolean> onRefused) {

@@ -2,6 +2,7 @@ package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class Node implements Host {
   final Scheduler scheduler;
   final ClusterDaemon cluster;
   final Joiner joiner;
+  final Formation formation;
   final Work work;
   private final World world;
   private final NodeId id;
@@ -52,6 +54,7 @@ final class Node implements Host {
     this.work = new Work(world, this);
     this.views = new Views(world, this);
     this.protocol = factory.create(this);
+    this.formation = new Formation(world, this);
   }
 
   Protocol protocol() {
@@ -88,6 +91,7 @@ final class Node implements Host {
     }
     updateReadiness();
     if (alive && views.update(state)) {
+      formation.rules.onView(views.current());
       protocol.onView(views.current());
       if (cluster.isRunning()) {
         work.assign();
@@ -128,13 +132,26 @@ final class Node implements Host {
           if (cluster.status() == Status.UNKNOWN) {
             exit("exits");
           } else {
-            work.drain(DRAIN_TIMEOUT);
+            whenVoteIsSpare(() -> work.drain(DRAIN_TIMEOUT));
           }
         });
   }
 
+  /** Runs the next step of a drain, or exits without leaving if the mesh needs this vote. */
+  void whenVoteIsSpare(Runnable next) {
+    LeaseProtocol lease = protocol.currentRelease();
+    if (lease == null) {
+      next.run();
+    } else {
+      lease.whenVoteIsSpare(
+          DRAIN_TIMEOUT.toMillis() * 3 / 4,
+          spare -> scheduler.after(0, spare ? next : () -> exit("exits without leaving")));
+    }
+  }
+
   void exit(String event) {
     if (alive) {
+      formation.rules.save();
       alive = false;
       work.running.clear();
       world.trace(this, event);
@@ -208,6 +225,7 @@ final class Node implements Host {
             || (alive
                 && cluster.status() == Status.UP
                 && !machine.isStarved()
+                && !machine.neverReady
                 && protocol.mayStartCall());
   }
 

@@ -1,6 +1,7 @@
 package io.actormesh.membership.simulation;
 
 import com.typesafe.config.ConfigFactory;
+import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.lease.LeaseEnvironment;
@@ -14,8 +15,10 @@ import io.actormesh.membership.simulation.EarlierRelease.ConfirmationRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the production classes of the lease protocol in a simulated process. */
 class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
@@ -77,7 +80,7 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
 
   @Override
   public long resolverStableAfterMillis() {
-    return TERMS.backstopAfter();
+    return reasonToExit().isPresent() ? TERMS.backstopAfter() : Duration.ofDays(1).toMillis();
   }
 
   @Override
@@ -87,7 +90,7 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
 
   @Override
   public Set<String> roles() {
-    return Set.of(LeaseProtocol.ROLE);
+    return Set.copyOf(LeaseProtocol.ROLES);
   }
 
   @Override
@@ -161,5 +164,28 @@ class ProductionProtocol implements Protocol, LeaseEnvironment, LeasedWork {
   @Override
   public void resume() {
     host.resumeWork();
+  }
+
+  @Override
+  public @Nullable LeaseProtocol currentRelease() {
+    return protocol;
+  }
+
+  @Override
+  public boolean runsUnleasedWork() {
+    return false;
+  }
+
+  @Override
+  public Optional<String> reasonToExit() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean isSeenAsUp() {
+    Set<String> seenBy = host.seenBy();
+    return host.view().members().stream()
+        .allMatch(
+            member -> member.status() != MemberStatus.UP || seenBy.contains(member.id().address()));
   }
 }

@@ -2,7 +2,9 @@ package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
+import io.actormesh.membership.lease.LeaseProtocol;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lease and removal protocol of one simulated process. The defaults are those of the standard
@@ -59,5 +61,10 @@ interface Protocol {
    */
   default boolean joinRequiresAllMembers() {
     return false;
+  }
+
+  /** Returns the production protocol, or null if this process models an earlier release. */
+  default @Nullable LeaseProtocol currentRelease() {
+    return null;
   }
 }

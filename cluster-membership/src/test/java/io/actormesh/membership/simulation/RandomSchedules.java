@@ -1,5 +1,6 @@
 package io.actormesh.membership.simulation;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -56,6 +57,31 @@ final class RandomSchedules {
         s.waitMillis(generator.random.nextLong(40_000)).heal();
       }
       s.waitSeconds(1).awaitWhole();
+    }
+    return s;
+  }
+
+  /**
+   * Returns crashes of any number of machines, with restarts at the same or at other addresses. No
+   * process may end unless it is killed, or unless the schedule also has partitions.
+   */
+  static Schedule restarts(long seed, int size, boolean partitions) {
+    RandomSchedules generator = new RandomSchedules("restarts", seed, size);
+    Schedule s = generator.schedule;
+    int[] all = s.allBut();
+    s.mayRestartWork(all).mayEnd(partitions ? all : new int[0]);
+    for (int steps = generator.random.nextInt(3, 12); steps > 0; steps--) {
+      int number = generator.anyMachine();
+      switch (generator.random.nextInt(partitions ? 9 : 5)) {
+        case 0 -> Arrays.stream(generator.someOf(all, 1)).forEach(s::kill);
+        case 1 -> Arrays.stream(generator.someOf(all, 1)).forEach(s::start);
+        case 2 -> s.swapDisks(number, generator.oneOf(s.allBut(number)));
+        case 3 -> s.crash(number);
+        case 4 -> s.neverReady(number).drain(number);
+        case 5 -> s.cut(number, generator.oneOf(s.allBut(number)));
+        default -> s.heal().isolate(generator.someOf(all, 1));
+      }
+      s.waitMillis(generator.random.nextInt(4) == 0 ? 45_000 : generator.duration());
     }
     return s;
   }

@@ -14,7 +14,7 @@ enum Scenario {
   /** The largest minority is cut off, without the oldest member. */
   SPLIT,
   SPLIT_OLDEST,
-  /** The same for 75 s, so that the minority restarts during the split. */
+  /** The same for 75 s, which outlasts every hold time. */
   SPLIT_LONG,
   /** The mesh splits into three minorities. */
   SPLIT_THREE_WAYS,

@@ -1,5 +1,7 @@
 package io.actormesh.membership.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -196,6 +198,49 @@ final class Schedule {
         world -> {
           if (world.machine(number).process == null) {
             world.start(world.machine(number));
+          }
+        });
+  }
+
+  /** Kills the processes of two machines, which then have each other's name and disk. */
+  Schedule swapDisks(int first, int second) {
+    return crash(first)
+        .crash(second)
+        .step(
+            "swap the disks of " + first + " and " + second,
+            world -> {
+              var disk = world.machine(first).disk;
+              world.machine(first).disk = world.machine(second).disk;
+              world.machine(second).disk = disk;
+            });
+  }
+
+  /** Keeps the processes of machines from becoming ready, until the end of the faults. */
+  Schedule neverReady(int... numbers) {
+    return onMachines("never ready", machine -> machine.neverReady = true, numbers);
+  }
+
+  Schedule declareLost(int through, int... numbers) {
+    return step(
+        "declare " + Bits.of(numbers) + " lost",
+        world ->
+            requireNonNull(world.machine(through).process)
+                .formation
+                .rules
+                .declareLost(
+                    Arrays.stream(numbers)
+                        .mapToObj(number -> world.machine(number).address)
+                        .collect(Collectors.toSet())));
+  }
+
+  /** Requires that all running machines are up and all work is served within the time. */
+  Schedule expectWhole(long seconds) {
+    return step(
+        "expect a whole mesh within " + seconds + " s",
+        world -> {
+          if (!world.advanceUntil(() -> world.invariants.defect() == null, seconds * 1_000)) {
+            world.invariants.report(
+                Outcome.Violation.NO_RECOVERY, String.valueOf(world.invariants.defect()));
           }
         });
   }

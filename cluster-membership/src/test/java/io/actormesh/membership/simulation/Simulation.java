@@ -63,6 +63,7 @@ final class Simulation {
     for (Machine machine : world.machines) {
       machine.starve(0, world.nowMillis());
       machine.logBlocked = false;
+      machine.neverReady = false;
       if (!machine.supervised && machine.process == null) {
         world.start(machine);
       }

@@ -142,7 +142,7 @@ final class Work {
     running.clear();
     world.trace(node, "has stopped its work");
     if (draining) {
-      node.cluster.leave();
+      node.whenVoteIsSpare(node.cluster::leave);
     }
     requestStart();
   }
@@ -159,7 +159,7 @@ final class Work {
     draining = true;
     stop(within);
     if (running.isEmpty()) {
-      node.cluster.leave();
+      node.whenVoteIsSpare(node.cluster::leave);
     }
   }
 

@@ -61,6 +61,9 @@ final class World {
 
   /** Starts a process that joins the mesh. A process that still has the address loses it. */
   void start(Machine machine) {
+    if (machine.process != null) {
+      machine.process.formation.rules.save();
+    }
     Node node = spawn(machine);
     trace(node, machine.updated ? "starts with the second protocol" : "starts");
     node.scheduler.after(random.nextLong(100, 1_000), node.joiner::join);
@@ -91,7 +94,7 @@ final class World {
     }
   }
 
-  /** Forms a new mesh when no member is left, which a real node can only infer. */
+  /** Forms a new mesh for an earlier release when no member is left, which it can only infer. */
   private void reformIfShutDown() {
     after(1_000, this::reformIfShutDown);
     for (Node node : alive) {
@@ -100,12 +103,11 @@ final class World {
         return;
       }
     }
-    if (++secondsWithoutMembers >= REFORM_AFTER_SECONDS && !alive.isEmpty()) {
+    if (++secondsWithoutMembers >= REFORM_AFTER_SECONDS
+        && alive.stream().anyMatch(node -> node.protocol().currentRelease() == null)) {
       Node founder = alive.get(0);
       if (alive.stream().allMatch(other -> network.reaches(founder, other))) {
-        trace(founder, "forms a new mesh");
-        GossipState state = GossipState.EMPTY.withStatus(founder.index, founder.index, Status.UP);
-        founder.cluster.start(state, state.members);
+        founder.formation.form();
       }
     }
   }

@@ -2,6 +2,8 @@ package io.actormesh.testkit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.membership.cluster.SplitBrain;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -24,7 +26,7 @@ final class TestNodeConfig {
           bind-host = ""
           bind-port = ""
           profile = fast
-          split-brain { strategy = keep-majority, stable-after = 1 s }
+          split-brain.stable-after = 1 s
           failure-detector { heartbeat-interval = 500 ms, acceptable-pause = 3 s }
         }
         discovery { method = self, seeds = [], seed-timeout = 1 s, lookup-interval = 1 s }
@@ -86,7 +88,16 @@ final class TestNodeConfig {
         .withFallback(ConfigFactory.parseString("actormesh.state.url = \"" + stateUrl(name) + "\""))
         .withFallback(
             withFaultInjection(
-                ConfigFactory.parseString(DEFAULTS).withFallback(ConfigFactory.load())))
+                withKeepMajority(
+                    ConfigFactory.parseString(DEFAULTS).withFallback(ConfigFactory.load()))))
         .resolve();
+  }
+
+  /** Replaces any other strategy. Setting the default would make a node exit in a minority. */
+  private static Config withKeepMajority(Config config) {
+    String key = "actormesh.cluster.split-brain.strategy";
+    return config.getString(key).equals(SplitBrain.KEEP_MAJORITY)
+        ? config
+        : config.withValue(key, ConfigValueFactory.fromAnyRef(SplitBrain.KEEP_MAJORITY));
   }
 }

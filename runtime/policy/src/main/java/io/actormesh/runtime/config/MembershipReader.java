@@ -2,6 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.membership.cluster.SplitBrain;
+import io.actormesh.membership.cluster.WithoutMajority;
 import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.time.Duration;
@@ -65,7 +66,27 @@ final class MembershipReader {
         lacksQuorum ? SplitBrain.KEEP_MAJORITY : strategy,
         cluster.duration(stableKey, SECOND, MINUTE.multipliedBy(10)),
         quorum,
-        ClusterProfile.provided(cluster.origin(stableKey)));
+        ClusterProfile.provided(cluster.origin(stableKey)),
+        withoutMajority(cluster, strategyKey, strategy));
+  }
+
+  private static WithoutMajority withoutMajority(
+      StrictConfig cluster, String strategyKey, String strategy) {
+    String key = "without-majority";
+    WithoutMajority choice = cluster.choice(key, WithoutMajority.class);
+    if (choice == WithoutMajority.SERVE
+        && !strategy.equals(SplitBrain.KEEP_MAJORITY)
+        && !strategy.equals("static-quorum")
+        && cluster.isValid(key, strategyKey)) {
+      cluster.rejectEither(
+          key,
+          strategyKey,
+          "serve requires the strategy keep-majority or static-quorum, but it is " + strategy,
+          "Remove one of the two settings");
+    }
+    return choice == WithoutMajority.AUTO && cluster.isSet(strategyKey)
+        ? WithoutMajority.EXIT
+        : choice;
   }
 
   private static Duration heartbeatInterval(StrictConfig cluster, Duration pause) {

@@ -74,9 +74,14 @@ public final class StrictConfig {
    */
   public void declareReadOnly(String key, String reason) {
     section.declare(key);
-    if (has(key) && !section.isReferenceKey(key)) {
+    if (isSet(key)) {
       section.reject(key, "this setting cannot be overridden: " + reason, "Remove it");
     }
+  }
+
+  /** Returns whether the key has a value that does not come from a {@code reference.conf}. */
+  boolean isSet(String key) {
+    return has(key) && !section.isReferenceKey(key);
   }
 
   /** Returns whether the key has a non-null value. */

@@ -35,12 +35,22 @@ class ClusterConfigTest {
     assertThat(config.getString("pekko.cluster.downing-provider-class"))
         .endsWith("SplitBrainResolverProvider");
     assertThat(LeaseTerms.of(config)).isEqualTo(new LeaseTerms(5_000, 7_000, 10_000, true));
-    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after")).hasMinutes(3);
+    assertThat(config.getDuration("pekko.cluster.split-brain-resolver.stable-after"))
+        .isGreaterThan(Duration.ofDays(365));
     assertThat(config.getDuration("pekko.cluster.down-removal-margin")).hasSeconds(15);
     assertThat(config.getString("pekko.cluster.app-version")).isEqualTo("1.4.2");
     assertThat(
             config.getDuration("pekko.coordinated-shutdown.phases.before-service-unbind.timeout"))
         .isGreaterThan(settings("").drain().timeout());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"without-majority = exit", "split-brain.strategy = keep-majority"})
+  void resolverIsTheFallbackOfANodeThatMustExit(String setting) {
+    assertThat(
+            config("cluster." + setting)
+                .getDuration("pekko.cluster.split-brain-resolver.stable-after"))
+        .hasMinutes(3);
   }
 
   @Test
@@ -158,6 +168,8 @@ class ClusterConfigTest {
         "cluster.split-brain.strategy = keep-me       | cluster.split-brain.strategy",
         "cluster.split-brain.strategy = static-quorum | cluster.split-brain.strategy",
         "cluster.split-brain.stable-after = 0s        | cluster.split-brain.stable-after",
+        "cluster.without-majority = wait              | cluster.without-majority",
+        "cluster { without-majority = serve, split-brain.strategy = down-all } | cluster.without-majority",
         "cluster.profile = [fast]                     | cluster.profile",
         "cluster.port = 70000                         | cluster.port",
         "cluster.host = \"\"                          | cluster.host",

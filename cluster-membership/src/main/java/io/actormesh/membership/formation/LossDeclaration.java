@@ -1,0 +1,81 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.MembershipException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Validates an operator's declaration that nodes are permanently lost. */
+final class LossDeclaration {
+
+  private LossDeclaration() {}
+
+  /**
+   * Returns the display names of the declared nodes, by address.
+   *
+   * @param nodes a fresh round of probes
+   * @throws MembershipException if a node is unknown or responds, or if the mesh has a majority
+   */
+  static Map<String, String> resolve(Set<String> namesOrAddresses, Map<String, ProbeResult> nodes) {
+    Map<String, String> known = new TreeMap<>();
+    for (ProbeResult node : nodes.values()) {
+      known.putAll(node.known().pledges());
+      node.known()
+          .addresses()
+          .forEach(
+              address ->
+                  known.merge(
+                      address,
+                      node.known().name(address),
+                      (first, next) -> first.isEmpty() ? next : first));
+    }
+    Map<String, String> lost = new TreeMap<>();
+    for (String declared : namesOrAddresses) {
+      requireSilent(declared, declared, nodes);
+      if (declared.isEmpty() || (!known.containsKey(declared) && !known.containsValue(declared))) {
+        throw new MembershipException(
+            "Unknown node '" + declared + "'.",
+            "Use the name or the cluster address of one of these members: "
+                + known.entrySet().stream()
+                    .map(LossDeclaration::display)
+                    .collect(Collectors.joining(", "))
+                + ".");
+      }
+      for (Map.Entry<String, String> member : known.entrySet()) {
+        if (declared.equals(member.getKey()) || declared.equals(member.getValue())) {
+          requireSilent(member.getKey(), member.getValue(), nodes);
+          lost.put(member.getKey(), display(member));
+        }
+      }
+    }
+    if (nodes.values().stream().anyMatch(ProbeResult::admitsJoins)) {
+      throw new MembershipException(
+          "The mesh has a majority.",
+          "It removes dead nodes by itself, so no declaration is needed.");
+    }
+    return lost;
+  }
+
+  private static void requireSilent(String address, String name, Map<String, ProbeResult> nodes) {
+    nodes.forEach(
+        (at, node) -> {
+          boolean runs =
+              node.hasResponded() || node.status() == ProbeResult.NodeStatus.UNRESPONSIVE;
+          boolean byAddress = name.isEmpty() || node.name().isEmpty();
+          if (runs && (byAddress ? at.equals(address) : name.equals(node.name()))) {
+            throw new MembershipException(
+                "Node "
+                    + (name.isEmpty() ? address : name)
+                    + " is not lost: it responds to connections at "
+                    + at
+                    + ".",
+                "Omit it, or stop its process first.");
+          }
+        });
+  }
+
+  private static String display(Map.Entry<String, String> member) {
+    return (member.getValue() + " (" + member.getKey() + ")").strip();
+  }
+}

@@ -1,0 +1,149 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.Member;
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.RegistrySnapshot;
+import io.actormesh.membership.lease.MajorityLease;
+import io.actormesh.runtime.time.Timers;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Whether this node has a majority, before and after its join. This class is thread-safe. */
+public final class MajorityState {
+
+  /** The wait for a majority before a node starts without one. Other nodes may be starting too. */
+  private static final long SERVE_AFTER_MILLIS = 4_000;
+
+  private static final long NOT_WAITING = Long.MAX_VALUE;
+
+  final MajorityLease lease;
+  final Guests guests;
+  final KnownMeshKeeper keeper;
+
+  /** The nodes that an operator has declared lost, until this node has a majority. */
+  final Set<String> lost = ConcurrentHashMap.newKeySet();
+
+  /** The size of the largest member list in the last round of probes. */
+  volatile int largestList;
+
+  private final Supplier<MembershipView> view;
+  private final Supplier<RegistrySnapshot> registry;
+  private final Timers timers;
+  private volatile long waitingSince = NOT_WAITING;
+  private volatile String waitReason = "";
+  private volatile boolean waitsToJoin;
+
+  public MajorityState(
+      MajorityLease lease,
+      Guests guests,
+      KnownMeshKeeper keeper,
+      Supplier<MembershipView> view,
+      Supplier<RegistrySnapshot> registry,
+      Timers timers) {
+    this.lease = lease;
+    this.guests = guests;
+    this.keeper = keeper;
+    this.view = view;
+    this.registry = registry;
+    this.timers = timers;
+  }
+
+  /** Returns whether this node has lost its majority, waits for one to join, or was removed. */
+  public boolean lacksMajority() {
+    return (waitsToJoin || lease.lacksMajority() || lease.hasEnded())
+        && !lease.isConfirmed()
+        && !hasLeft();
+  }
+
+  private boolean hasLeft() {
+    // The peers of a removed node are frozen, so only a graceful leave takes this node out of them.
+    return lease.hasEnded()
+        && guests.peers().get().selfMember().filter(self -> self.status().isActive()).isEmpty();
+  }
+
+  /** Returns the cause as a sentence if this node lacks a majority. */
+  public Optional<String> describe() {
+    if (!lacksMajority()) {
+      return Optional.empty();
+    }
+    MembershipView current = view.get();
+    if (lease.hasEnded()) {
+      return Optional.of(
+          "This node has no majority, because it is no longer a member of the mesh.");
+    }
+    if (current.selfMember().isEmpty()) {
+      return Optional.of(
+          "This node has no majority, and has not joined, because " + waitReason + ".");
+    }
+    List<String> missing =
+        current.unreachable().stream().map(id -> displayName(id.address())).sorted().toList();
+    String cause =
+        missing.isEmpty() ? "" : ", because " + String.join(", ", missing) + " cannot be reached";
+    return Optional.of(
+        "This node has no majority of the "
+            + current.members().size()
+            + " members of its mesh"
+            + cause
+            + ".");
+  }
+
+  private String displayName(String address) {
+    return (keeper.names().getOrDefault(address, "") + " (" + address + ")").strip();
+  }
+
+  /** Records the verdict of a round before the join. */
+  void onVerdict(FormationRule.Verdict verdict) {
+    if (verdict instanceof FormationRule.Verdict.Wait wait && wait.meshMayExist()) {
+      waitReason = wait.reason();
+      waitingSince = Math.min(waitingSince, timers.nowMillis());
+      if (timers.nowMillis() - waitingSince >= SERVE_AFTER_MILLIS) {
+        waitsToJoin = true;
+      }
+    } else {
+      waitingSince = NOT_WAITING;
+    }
+  }
+
+  void onConfirmed() {
+    waitsToJoin = false;
+    lost.clear();
+  }
+
+  /** Updates the guests from a round of probes, in which nodes of other clusters are absent. */
+  void onRound(Map<String, ProbeResult> nodes) {
+    largestList =
+        nodes.values().stream().mapToInt(node -> node.known().members().size()).max().orElse(0);
+    nodes.forEach(
+        (address, node) -> {
+          Presence presence = node.presence();
+          if (presence != null) {
+            guests.onHeard(presence.id(), lacksMajority() && !presence.confirmed());
+          } else if (node.status() == ProbeResult.NodeStatus.ABSENT) {
+            guests.onAbsent(address);
+          }
+        });
+  }
+
+  MembershipView view() {
+    return view.get();
+  }
+
+  Presence presence() {
+    MembershipView current = view.get();
+    return new Presence(
+        current.self(),
+        lease.isConfirmed(),
+        lacksMajority(),
+        registry.get().candidateNodes().contains(current.self()),
+        current.members().stream()
+            .filter(member -> member.status().isActive() || member.status() == MemberStatus.LEAVING)
+            .map(Member::id)
+            .toList(),
+        Set.copyOf(lost));
+  }
+}

@@ -1,0 +1,23 @@
+package io.actormesh.membership.formation;
+
+import io.actormesh.membership.NodeId;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The part of a probe's reply that Preview 5 and earlier releases do not send. The field names are
+ * part of the wire format.
+ *
+ * @param confirmed whether the node is a member that a majority currently confirms
+ * @param lacksMajority whether the node reports that it has no majority
+ * @param ready whether the node serves calls
+ * @param members the members of the node's view that are neither exiting nor down
+ * @param lost the names or addresses of the nodes that an operator has declared lost on the node
+ */
+record Presence(
+    NodeId id,
+    boolean confirmed,
+    boolean lacksMajority,
+    boolean ready,
+    List<NodeId> members,
+    Set<String> lost) {}
