@@ -385,10 +385,11 @@ public final class KeyedServices {
   private void restartAfterCrashes(String service) {
     if (lease.expiresBeforeRemoval()) {
       ShardCoordinatorRestart restart = new ShardCoordinatorRestart(node.system(), role(service));
-      var unusedRegistrySubscription =
-          membership
-              .registry()
-              .subscribe(new PartitionOwnerCrashDetector(service, restart::run)::update);
+      var detector = new PartitionOwnerCrashDetector(service, membership::view, restart::run);
+      Registry registry = membership.registry();
+      var unusedRegistrySubscription = registry.subscribe(detector::update);
+      var unusedViewSubscription =
+          membership.subscribe(view -> detector.update(registry.snapshot()));
     }
   }
 

@@ -24,7 +24,7 @@ import org.apache.pekko.Done;
  * class is thread-safe.
  *
  * <p>Three rules guarantee that a key never has two entities. First, a node starts serving a
- * partition only if the partition is allocated to that node and no node has an offer for it.
+ * partition only if the partition is allocated to that node and no other node holds or offers it.
  * Second, a partition can be reallocated only after its entities have stopped, all nodes have
  * confirmed the offer, or its owner has been removed. Third, once the first rule is met, the node
  * waits until the members that have been downed or removed have stopped their entities.
@@ -191,7 +191,8 @@ final class PartitionHandOff {
     Offer offer = offers.get(partition);
     return incoming.get(partition)
         && (offer == null || !offer.retained.isEmpty())
-        && !peers.isOutgoing(partition);
+        && !peers.isOutgoing(partition)
+        && !peers.isHeld(partition);
   }
 
   private synchronized void acquire(int partition, Object wait) {

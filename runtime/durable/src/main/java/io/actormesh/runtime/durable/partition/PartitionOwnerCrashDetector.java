@@ -1,5 +1,7 @@
 package io.actormesh.runtime.durable.partition;
 
+import io.actormesh.membership.MemberStatus;
+import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
@@ -7,6 +9,7 @@ import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Detects that a node was removed from the cluster while it owned partitions of a keyed service.
@@ -16,10 +19,12 @@ import java.util.Set;
 final class PartitionOwnerCrashDetector {
 
   private final String service;
+  private final Supplier<MembershipView> members;
   private final Runnable onCrash;
   private Set<NodeId> owners = Set.of();
 
-  PartitionOwnerCrashDetector(String service, Runnable onCrash) {
+  PartitionOwnerCrashDetector(String service, Supplier<MembershipView> members, Runnable onCrash) {
+    this.members = members;
     this.service = service;
     this.onCrash = onCrash;
   }
@@ -33,7 +38,21 @@ final class PartitionOwnerCrashDetector {
         currentOwners.add(instance.nodeId());
       }
     }
-    boolean ownerRemoved = owners.stream().anyMatch(node -> !snapshot.entries().containsKey(node));
+    boolean ownerRemoved = false;
+    for (NodeId owner : owners) {
+      if (snapshot.entry(owner).isEmpty()) {
+        // The registry already omits a dead member when a guest takes its address.
+        if (members
+            .get()
+            .member(owner)
+            .filter(member -> member.status() != MemberStatus.DOWN)
+            .isPresent()) {
+          currentOwners.add(owner);
+        } else {
+          ownerRemoved = true;
+        }
+      }
+    }
     owners = currentOwners;
     if (ownerRemoved) {
       onCrash.run();

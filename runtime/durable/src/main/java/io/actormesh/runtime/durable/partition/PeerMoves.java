@@ -5,6 +5,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.router.keyed.RetainedKeys;
 import java.util.BitSet;
@@ -19,6 +20,7 @@ final class PeerMoves {
 
   private final String service;
   private final Map<NodeId, MovingPartitions> byNode = new HashMap<>();
+  private final BitSet held = new BitSet();
 
   PeerMoves(String service) {
     this.service = service;
@@ -27,9 +29,12 @@ final class PeerMoves {
   /** Applies a registry snapshot. Must be called for every snapshot, in order. */
   void update(RegistrySnapshot snapshot) {
     byNode.keySet().removeIf(node -> !isShuttingDown(node, snapshot));
+    held.clear();
     for (ServiceInstance instance : snapshot.instances(service)) {
       if (!instance.nodeId().equals(snapshot.self())) {
         Map<String, String> labels = instance.instance().labels();
+        HeldPartitions.parse(labels.getOrDefault(HeldPartitions.LABEL, ""))
+            .ifPresent(partitions -> held.or(partitions.held()));
         MovingPartitions moving = MovingPartitions.of(labels);
         // PeerRetentions guards the remaining entities of these partitions key by key.
         BitSet offered = (BitSet) moving.outgoing().clone();
@@ -65,6 +70,14 @@ final class PeerMoves {
                     !snapshot.leaving().contains(entry.id())
                         || entry.services().containsKey(service))
             .allMatch(entry -> confirmation.confirmedBy().contains(entry.id()));
+  }
+
+  /**
+   * Returns whether another node serves a partition. The shard coordinator can have forgotten that
+   * allocation if a majority of the service's hosts crashed right after it.
+   */
+  boolean isHeld(int partition) {
+    return held.get(partition);
   }
 
   boolean isOutgoing(int partition) {

@@ -10,10 +10,12 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
+import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.runtime.keyed.Retainer;
 import io.actormesh.test.VirtualTime;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +127,11 @@ final class HandOffCluster {
 
     @Override
     public void onChanged() {
-      entry = entry(id, entry.revision() + 1, handOff.labels());
+      BitSet held = new BitSet();
+      held.set(PARTITION, serving);
+      Map<String, String> labels = new HashMap<>(handOff.labels());
+      labels.put(HeldPartitions.LABEL, new HeldPartitions("id", 64, held, false).toLabelValue());
+      entry = entry(id, entry.revision() + 1, labels);
     }
 
     boolean isStopping() {

@@ -47,6 +47,17 @@ class PartitionHandOffTest {
   }
 
   @Test
+  void partitionStaysWithItsOwnerIfTheCoordinatorHasForgottenTheAllocation() {
+    oldOwner.handOff.onAllocated(PARTITION);
+    cluster.deliverAll();
+
+    newOwner.handOff.onAllocated(PARTITION);
+    cluster.deliverAll();
+
+    assertThat(cluster.nodes).filteredOn(node -> node.serving).containsExactly(oldOwner);
+  }
+
+  @Test
   void partitionReallocatedToSameNodeKeepsItsEntities() {
     offerFromOldOwner();
 
