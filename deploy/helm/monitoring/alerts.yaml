@@ -71,6 +71,15 @@ groups:
           summary: "{{ $labels.instance }} cannot call the node {{ $labels.peer }}."
           description: Check the peer, and that its link port is open. See meshctl nodes.
 
+      # A node without a majority stays ready, so readiness probes do not reveal this state.
+      - alert: ActormeshNoMajority
+        expr: min by (job) (mesh_cluster_majority) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Nodes have no majority, so their singletons, entities and consumers are unavailable."
+          description: Run meshctl check to see the missing nodes. Restart them, or run meshctl lost if they have stopped permanently.
+
       - alert: ActormeshDatabaseDown
         expr: min by (job) (mesh_state_database_up) == 0
         for: 1m

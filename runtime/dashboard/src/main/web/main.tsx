@@ -7,6 +7,7 @@ import { Consumers } from "./consumers";
 import { Failures } from "./failures";
 import { duration } from "./format";
 import { type Live, useLive } from "./live";
+import { MissingMajority } from "./majority";
 import { Nodes } from "./nodes";
 import { Overview } from "./overview";
 import { Empty, Loaded, State } from "./parts";
@@ -71,6 +72,7 @@ function App() {
         <Connection live={nodes} />
       </header>
       <main ref={main} id="main" tabIndex={-1}>
+        <MissingMajority nodes={nodes.data?.nodes ?? []} />
         <Loaded live={nodes}>
           {({ nodes: members }) => (
             <Page route={route} nodes={nodeStatuses(members, events)} events={events} />

@@ -28,7 +28,7 @@ export function Nodes({ nodes, events }: { nodes: NodeStatus[]; events: NodeEven
         <Table
           label="Nodes"
           rows={nodes}
-          id={(node) => node.name}
+          id={(node) => `${node.name} ${node.address}`}
           tone={(node) => (node.tone === "bad" ? "bad" : undefined)}
           columns={[
             { name: "Node", cell: (node) => <Name node={node} /> },

@@ -55,6 +55,9 @@ function memberStatus(node: MeshNode): NodeStatus {
   if (node.state === "DRAINING" || node.why === "leaving") {
     return status("warn", "draining");
   }
+  if (node.member === "guest" && node.why === "") {
+    return { ...status("good", "ready"), reason: "guest: serves stateless calls only" };
+  }
   return node.why === "" ? status("good", "ready") : status("idle", "joining");
 }
 

@@ -23,6 +23,7 @@ final class Commands {
         .addSubcommand(new ExplainCommand(context))
         .addSubcommand(policies(context))
         .addSubcommand(new DrainCommand(context))
+        .addSubcommand(new LostCommand(context))
         .addSubcommand(new WeightCommand(context))
         .addSubcommand(new TablesCommand(context))
         .addSubcommand(new CompletionCommand(context));

@@ -14,7 +14,10 @@ public enum AdminRole {
    * keys of consumers.
    */
   OPERATE,
-  /** Allows changing policies, accessing entities, skipping events and retiring consumers. */
+  /**
+   * Allows changing policies, accessing entities, skipping events, retiring consumers and declaring
+   * nodes lost.
+   */
   WRITE;
 
   boolean includes(AdminRole required) {

@@ -66,6 +66,7 @@ public final class AdminServer {
    * @param access the roles and their tokens
    * @param drain drains a node
    * @param weight changes the traffic weight of a service on a node
+   * @param removal declares nodes permanently lost
    * @param entities returns the entity operations of a keyed service
    * @param consumers the event consumers of the mesh
    * @param policies the policies of the mesh
@@ -83,6 +84,7 @@ public final class AdminServer {
       AdminAccess access,
       NodeDrain drain,
       NodeWeight weight,
+      NodeRemoval removal,
       java.util.function.Function<String, Entities> entities,
       ConsumerAdmin consumers,
       MeshPolicies policies,
@@ -218,6 +220,7 @@ public final class AdminServer {
                 mesh.routes(),
                 new ChangeRoutes(sources.mesh(), sources.drain(), sources.weight(), executor)
                     .routes(),
+                new LostNodesRoute(sources.removal(), executor).routes(),
                 new EntityRoutes(sources.mesh(), sources.entities(), executor).routes(),
                 new ConsumerRoutes(sources.consumers(), sources.mesh()::applicationTime, executor)
                     .routes(),

@@ -14,7 +14,8 @@ import java.util.Map;
  * @param labels the labels of the node
  * @param state the state that the node reports: {@code STARTING}, {@code READY} or {@code
  *     DRAINING}; {@code UNKNOWN} if the node has not reported a state or is dead
- * @param member the cluster member status, such as {@code up} or {@code leaving}
+ * @param member the cluster member status, such as {@code up} or {@code leaving}; {@code guest} if
+ *     the node exchanges calls with this node but is not in its member list
  * @param why the reason why the node receives no calls, or an empty string if it is available
  * @param since the time at which the node entered its current state, in ISO 8601 format
  * @param reachable whether the cluster considers the node reachable

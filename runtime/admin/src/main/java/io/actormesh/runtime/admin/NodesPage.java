@@ -25,8 +25,21 @@ record NodesPage(StatsScope scope, List<Node> nodes, List<String> missing) {
 
   static NodesPage of(List<NodeView> nodes, StatsScope scope, MeshStats stats) {
     Map<String, List<HealthWarning>> slowWarnings = slowNodeWarnings(stats);
-    List<Node> listed = nodes.stream().map(view -> node(view, stats, slowWarnings)).toList();
+    List<Node> listed =
+        nodes.stream()
+            .map(
+                view ->
+                    isReplaced(view, nodes)
+                        ? new Node(view, null, null)
+                        : node(view, stats, slowWarnings))
+            .toList();
     return new NodesPage(scope, listed, stats.missing());
+  }
+
+  /** Returns whether the statistics under a node's name come from its restarted process. */
+  private static boolean isReplaced(NodeView view, List<NodeView> nodes) {
+    return !view.reachable()
+        && nodes.stream().anyMatch(other -> other.reachable() && other.name().equals(view.name()));
   }
 
   private static Map<String, List<HealthWarning>> slowNodeWarnings(MeshStats stats) {

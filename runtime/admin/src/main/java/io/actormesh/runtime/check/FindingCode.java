@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /** The types of findings that a mesh check reports. The codes are stable across releases. */
 public enum FindingCode {
+  NO_MAJORITY("CHECK-NO-MAJORITY", "A node is not part of a majority of its mesh."),
   UNREACHABLE("CHECK-UNREACHABLE", "A node is unreachable or does not respond."),
   NO_ENDPOINT("CHECK-NO-ENDPOINT", "A service has no available instance, or is in panic mode."),
   CONTRACTS("CHECK-CONTRACTS", "Nodes host a service with different contracts."),

@@ -27,6 +27,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
       EnumSet.of(
           FailureCode.ENDPOINT_LOST,
           FailureCode.NO_ROUTE,
+          FailureCode.NO_MAJORITY,
           FailureCode.DEADLINE,
           FailureCode.MOVING,
           FailureCode.MOVING_LIMIT,
@@ -123,6 +124,7 @@ record Incident(ServiceSnapshot service, List<String> callers) {
     boolean own = symptom.services().contains(service.name());
     boolean onHost = service.schemas().containsKey(symptom.node());
     return switch (symptom.code()) {
+      case NO_MAJORITY -> own || code() == FailureCode.NO_MAJORITY;
       case DATABASE ->
           service.calls().failed().containsKey(FailureCode.STATE_UNAVAILABLE.code())
               || code() == FailureCode.VIEW_UNAVAILABLE

@@ -14,6 +14,7 @@ final class Incidents {
   /** The types of causes, the deepest first. */
   private static final List<FindingCode> CAUSES =
       List.of(
+          FindingCode.NO_MAJORITY,
           FindingCode.DATABASE,
           FindingCode.UNREACHABLE,
           FindingCode.HEAP,
@@ -67,7 +68,9 @@ final class Incidents {
         finding.code(),
         Severity.ERROR,
         finding.about(),
-        impact + " Cause: " + finding.explanation(),
+        cause.code() == FindingCode.NO_MAJORITY
+            ? finding.explanation() + " " + impact
+            : impact + " Cause: " + finding.explanation(),
         finding.fix());
   }
 

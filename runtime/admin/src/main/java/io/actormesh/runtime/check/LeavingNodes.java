@@ -23,9 +23,15 @@ final class LeavingNodes {
         overdue ? Severity.WARNING : Severity.INFO,
         "node " + node.name(),
         "The node has been leaving the mesh since " + node.since() + " and accepts no new calls.",
-        overdue
-            ? "Draining is taking unusually long. Check the node's log for the cause, or stop its"
-                + " process."
-            : "No action is needed. The node stops when its remaining work is complete.");
+        fix(overdue, snapshot));
+  }
+
+  private static String fix(boolean overdue, MeshSnapshot snapshot) {
+    if (MissingMajority.affectsObserver(snapshot)) {
+      return "Restore the majority first. The mesh may need this node's vote, so do not kill it.";
+    }
+    return overdue
+        ? "Draining is taking unusually long. Check the node's log for the cause, or stop its process."
+        : "No action is needed. The node stops when its remaining work is complete.";
   }
 }

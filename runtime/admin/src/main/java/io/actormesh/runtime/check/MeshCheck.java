@@ -36,6 +36,7 @@ public final class MeshCheck {
   public static List<MeshFinding> of(MeshSnapshot snapshot) {
     List<Symptom> symptoms =
         Stream.of(
+                MissingMajority.of(snapshot),
                 CHECKS.stream().flatMap(check -> check.apply(snapshot)).map(Symptom::of),
                 LostNodes.of(snapshot),
                 SlowNodes.of(snapshot),
@@ -43,7 +44,9 @@ public final class MeshCheck {
             .flatMap(Function.identity())
             .toList();
     return mergeNodes(Incidents.of(snapshot, symptoms))
-        .sorted(Comparator.comparing(MeshFinding::severity))
+        .sorted(
+            Comparator.comparing(MeshFinding::severity)
+                .thenComparing(finding -> finding.code() != FindingCode.NO_MAJORITY))
         .toList();
   }
 

@@ -28,6 +28,7 @@ final class NodeWarnings {
         .flatMap(
             node ->
                 node.reported().warnings().stream()
+                    .filter(warning -> !checkOf(warning).equals(MissingMajority.CHECK))
                     .filter(warning -> !ExpiringCertificates.reports(warning, node))
                     .filter(
                         warning ->

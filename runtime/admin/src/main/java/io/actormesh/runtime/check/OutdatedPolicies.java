@@ -22,10 +22,11 @@ final class OutdatedPolicies {
         .flatMap(
             node ->
                 latest.entrySet().stream()
-                    .flatMap(policy -> of(node, policy.getKey(), policy.getValue())));
+                    .flatMap(policy -> of(node, policy.getKey(), policy.getValue(), snapshot)));
   }
 
-  private static Stream<MeshFinding> of(NodeSnapshot node, String policy, long latest) {
+  private static Stream<MeshFinding> of(
+      NodeSnapshot node, String policy, long latest, MeshSnapshot snapshot) {
     List<String> rejectionReasons =
         node.reported().rejectedPolicies().getOrDefault(policy, List.of());
     if (!rejectionReasons.isEmpty()) {
@@ -55,7 +56,9 @@ final class OutdatedPolicies {
                     + ", but other nodes use revision "
                     + latest
                     + ".",
-                "The node normally catches up within seconds. If it does not, check its log."));
+                MissingMajority.affectsObserver(snapshot)
+                    ? "The node catches up when the mesh has a majority again, at the latest."
+                    : "The node normally catches up within seconds. If it does not, check its log."));
   }
 
   private static MeshFinding finding(

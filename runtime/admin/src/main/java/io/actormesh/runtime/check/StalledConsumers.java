@@ -14,6 +14,11 @@ final class StalledConsumers {
   private StalledConsumers() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
+    if (MissingMajority.affectsObserver(snapshot)) {
+      // No consumer runs without a majority, and the advice to retire one would discard its
+      // backlog.
+      return Stream.empty();
+    }
     return Stream.concat(
         snapshot.consumers().missing().entrySet().stream()
             .filter(failure -> DatabaseOutage.of(snapshot).findAny().isEmpty())

@@ -9,19 +9,23 @@ final class UnreachableNodes {
   private UnreachableNodes() {}
 
   static Stream<MeshFinding> of(MeshSnapshot snapshot) {
+    boolean noMajority = MissingMajority.affectsObserver(snapshot);
     return snapshot.nodes().stream()
         .filter(node -> !node.inTransition())
-        .flatMap(node -> of(node).stream());
+        .flatMap(node -> of(node, noMajority).stream());
   }
 
-  private static Optional<MeshFinding> of(NodeSnapshot node) {
+  private static Optional<MeshFinding> of(NodeSnapshot node, boolean noMajority) {
     if (!node.reachable()) {
       return Optional.of(
           finding(
               node,
               Severity.ERROR,
               "The node has been unreachable since " + node.since() + ".",
-              "Check the node's process and network. The mesh removes it if it stays unreachable."));
+              "Check the node's process and network. "
+                  + (noMajority
+                      ? "The mesh cannot remove it without a majority; see CHECK-NO-MAJORITY."
+                      : "If it stays unreachable and the other nodes are a majority, they remove it.")));
     }
     if (!node.lostBy().isEmpty()) {
       return Optional.of(

@@ -11,7 +11,8 @@ final class UnservedServices {
     return snapshot.services().stream()
         .filter(service -> service.ready() == 0 || service.panic())
         .filter(service -> !isMoving(service, snapshot))
-        .map(UnservedServices::finding);
+        .filter(service -> !MissingMajority.suspends(service, snapshot))
+        .map(service -> finding(service, snapshot));
   }
 
   /** Returns whether a service has no instance only because a singleton is being handed over. */
@@ -22,7 +23,7 @@ final class UnservedServices {
             .anyMatch(node -> node.inTransition() && service.schemas().containsKey(node.name()));
   }
 
-  private static MeshFinding finding(ServiceSnapshot service) {
+  private static MeshFinding finding(ServiceSnapshot service, MeshSnapshot snapshot) {
     if (service.instances() == 0
         && service.schemas().isEmpty()
         && !service.calls().unsuccessful().isEmpty()) {
@@ -33,7 +34,10 @@ final class UnservedServices {
           "The service has no instances.",
           "Start a node that hosts "
               + service.name()
-              + ". For an external service, check its discovery settings.");
+              + ". For an external service, check its discovery settings."
+              + (MissingMajority.affectsObserver(snapshot)
+                  ? " A stateful service starts only when the mesh has a majority."
+                  : ""));
     }
     // Ejections outlast the failures that caused them.
     boolean recovered =

@@ -114,6 +114,35 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
       security:
       - token: []
+  /mesh/v1/nodes/lost:
+    post:
+      summary: Declare nodes permanently lost, so that a mesh without a majority resumes
+      description: If one of the nodes still runs behind a network partition, singletons and entities run twice.
+      parameters:
+      - name: nodes
+        in: query
+        description: The comma-separated names or addresses of the nodes.
+        schema: {type: string}
+        required: true
+      - name: confirm
+        in: query
+        description: Confirms that the processes of the nodes have stopped. Either this parameter or dryRun must be true.
+        schema: {type: boolean}
+      - {$ref: '#/components/parameters/DryRun'}
+      responses:
+        '200':
+          description: The dry run has succeeded, and nothing was changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LostNodes'}
+        '202':
+          description: The mesh is removing the nodes.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LostNodes'}
+        default: {$ref: '#/components/responses/Problem'}
+      security:
+      - token: []
   /mesh/v1/services:
     get:
       summary: List the services of the mesh
@@ -996,7 +1025,7 @@ components:
           description: The labels of the node.
         state: {type: string, description: 'The state that the node reports: STARTING, READY or DRAINING. It is UNKNOWN if the
             node has not reported a state or is dead.'}
-        member: {type: string, description: 'The cluster member status, such as up or leaving.'}
+        member: {type: string, description: 'The cluster member status, such as up or leaving, or guest for a node outside the member list.'}
         why: {type: string, description: 'The reason why the node receives no calls, or an empty string if it is available.'}
         since: {type: string, description: The time at which the node entered its current state.}
         reachable: {type: boolean, description: Whether the cluster considers the node reachable.}
@@ -1707,6 +1736,15 @@ components:
           additionalProperties: {type: string}
           description: The nodes that did not validate the change, each with the reason.
       required: [problems, warnings, differences, missing]
+    LostNodes:
+      type: object
+      required: [nodes, dryRun]
+      properties:
+        nodes:
+          type: array
+          description: The display names of the nodes.
+          items: {type: string}
+        dryRun: {type: boolean, description: Whether the request was only validated.}
     Draining:
       type: object
       properties:

@@ -83,6 +83,7 @@ class AdminApiTest {
                     AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
                     address -> CompletableFuture.completedFuture(true),
                     (address, service, weight) -> CompletableFuture.completedFuture(""),
+                    (nodes, dryRun) -> CompletableFuture.completedFuture(List.copyOf(nodes)),
                     service -> new FakeEntities(),
                     new FakeConsumers(Map.of()),
                     new NoPolicies(),

@@ -129,6 +129,7 @@ class AdminServerTest {
             AdminAccess.of(Optional.empty(), Optional.empty(), true, true),
             address -> Objects.requireNonNull(drains.get(address)),
             (address, service, weight) -> CompletableFuture.completedFuture(service),
+            (nodes, dryRun) -> CompletableFuture.completedFuture(List.copyOf(nodes)),
             service -> {
               throw new IllegalArgumentException("no entities");
             },

@@ -103,6 +103,7 @@ final class AdminStart implements AdminPort {
             access(node.settings()),
             DrainOrders.start(node.system(), drain),
             WeightOrders.start(node.system(), node.hosting()::setWeight),
+            node.membership()::declareLost,
             node::entities,
             new RoutedConsumerAdmin(node.system(), node.membership().registry()::snapshot),
             node.controller(),

@@ -43,14 +43,15 @@ final class NodeMeshView implements MeshView {
   }
 
   /**
-   * Returns all cluster members, including those that have no registry entry yet and those that are
-   * down or leaving. This node is included even if it has not joined yet.
+   * Returns all cluster members and guests, including those that have no registry entry yet and
+   * those that are down or leaving. This node is included even if it has not joined yet.
    */
   @Override
   public List<NodeView> nodes() {
     RegistrySnapshot registry = node.membership().registry().snapshot();
     StateExplanations explanations = stateExplanations();
-    return Stream.concat(joiningSelf().stream(), node.membership().view().members().stream())
+    Member self = node.membership().view().selfMember().orElseGet(this::joiningSelf);
+    return node.membership().peers().with(self).members().stream()
         .map(member -> view(member, registry.entry(member.id()), explanations))
         .toList();
   }
@@ -191,22 +192,24 @@ final class NodeMeshView implements MeshView {
     return node.endpoints().displayedRoute(service).isInPanicMode(node.timers().nowNanos());
   }
 
-  /**
-   * Returns a placeholder member for this node while it is still joining, or empty once it is a
-   * member.
-   */
-  private Optional<Member> joiningSelf() {
-    if (node.membership().view().selfMember().isPresent()) {
-      return Optional.empty();
-    }
+  private String status(Member member) {
+    // During a normal start, this node is joining rather than a guest.
+    boolean guest =
+        node.membership().view().member(member.id()).isEmpty()
+            && (node.membership().lacksMajority() || !member.id().equals(node.id()));
+    return guest ? "guest" : member.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** Returns a placeholder for this node while it is not a member. */
+  private Member joiningSelf() {
     String version = node.settings().node().version();
     Instant since = node.toInstant(node.timers().nowNanos());
-    return Optional.of(new Member(node.id(), MemberStatus.JOINING, true, since, version, Set.of()));
+    return new Member(node.id(), MemberStatus.JOINING, true, since, version, Set.of());
   }
 
   private StateExplanations stateExplanations() {
     return new StateExplanations(
-        node.membership().view(),
+        node.membership().peers(),
         node.membership().registry().snapshot(),
         node.links()::unusableSince,
         node::toInstant);
@@ -223,7 +226,7 @@ final class NodeMeshView implements MeshView {
         descriptor.map(NodeDescriptor::version).orElse(member.version()),
         descriptor.map(NodeDescriptor::labels).orElse(Map.of()),
         entry.map(nodeEntry -> nodeEntry.state().name()).orElse("UNKNOWN"),
-        member.status().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+        status(member),
         explanation.reason(),
         explanation.since().toString(),
         member.reachable(),
